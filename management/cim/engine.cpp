@@ -1,5 +1,6 @@
 #include "cim/engine.hpp"
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "cim/named_operation.hpp"
 #include "cim/provider/associations.hpp"
@@ -236,8 +237,7 @@ Instance check_arguments(const Method& method, const NamedValues& arguments) {
                                                   ", which cannot hold this value.");
       input.set(name, value);
     } else if (!method.output->find(name)) {
-      std::string known;
-      for (const Member& each : method.parameters) known += (known.empty() ? "" : ", ") + each.name;
+      const std::string known = joined(method.parameters, ", ", &Member::name);
       throw Failure(Code::InvalidParameter, method.name + " has no parameter " + excerpt(name) +
                                                 ". It has: " + (known.empty() ? "none" : known) + '.');
     }

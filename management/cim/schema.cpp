@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "cim/class_table.hpp"
 
@@ -50,14 +51,11 @@ std::size_t Class::index_of(std::string_view member) const {
 }
 
 const Method& Class::method(std::string_view method_name) const {
-  std::string known;
-  for (const Method& each : methods) {
+  for (const Method& each : methods)
     if (same_name(each.name, method_name)) return each;
-    known += (known.empty() ? " Its methods are: " : ", ") + each.name;
-  }
+  const std::string known = methods.empty() ? "" : " Its methods are: " + joined(methods, ", ", &Method::name) + '.';
   if (has_name(unsupported_methods, method_name)) throw not_supported(name + '.' + std::string(method_name));
-  throw Failure(Code::InvalidMethod,
-                name + " has no method " + excerpt(method_name) + '.' + known + (known.empty() ? "" : "."));
+  throw Failure(Code::InvalidMethod, name + " has no method " + excerpt(method_name) + '.' + known);
 }
 
 ClassPtr make_class(Class type) { return std::make_shared<const Class>(std::move(type)); }
@@ -80,13 +78,13 @@ const ClassPtr& class_named(std::string_view name) {
                             : same_name(name, each))
       throw not_supported("The class " + excerpt(name));
   if (is_superclass(name)) throw not_supported("The abstract class " + excerpt(name));
-  std::string known;
+  std::vector<std::string> known;
   const bool is_of_computer = same_name(name.substr(0, 6), "Win32_");
   for (const ClassPtr& each : is_of_computer ? computer_class_table().classes : all_classes())
-    if (each->name != kNamespacesClass) known += (known.empty() ? "" : ", ") + each->name;
+    if (each->name != kNamespacesClass) known.push_back(each->name);
   throw Failure(Code::InvalidClass, "Invalid class " + excerpt(name) + ". The classes of " +
-                                        (is_of_computer ? "a simulated computer" : kNamespace) + " are: " + known +
-                                        '.');
+                                        (is_of_computer ? "a simulated computer" : kNamespace) +
+                                        " are: " + joined(known, ", ") + '.');
 }
 
 bool is_computer_class(std::string_view name) {

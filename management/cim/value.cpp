@@ -1,11 +1,12 @@
 #include "cim/value.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <cmath>
 #include <cstdio>
 
+#include "base/format.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 
 namespace clus::cim {
@@ -17,22 +18,8 @@ constexpr std::pair<Scalar, std::string_view> kScalarNames[] = {
     {Scalar::Uint32, "uint32"},     {Scalar::Sint64, "sint64"}, {Scalar::Uint64, "uint64"},
     {Scalar::DateTime, "datetime"}, {Scalar::Reference, "ref"}};
 
-template <class Number>
-std::optional<Number> read_digits(std::string_view text, int base = 10) {
-  Number number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
-
 std::string time_text(std::chrono::sys_seconds time, unsigned microseconds) {
-  const auto midnight = std::chrono::floor<std::chrono::days>(time);
-  const std::chrono::year_month_day date(midnight);
-  const auto seconds = static_cast<unsigned>((time - midnight).count());
-  char text[64];
-  std::snprintf(text, sizeof text, "%04d%02u%02u%02u%02u%02u.%06u+000", static_cast<int>(date.year()),
-                static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()), seconds / 3600,
-                seconds / 60 % 60, seconds % 60, microseconds);
-  return text;
+  return utc_text(time.time_since_epoch().count() * 1'000'000 + microseconds, "%Y%m%d%H%M%S", 6) + "+000";
 }
 
 // Parses a CIM datetime, or a date such as 2026-01-31 or 1/31/2026 with an optional time. Returns a CIM datetime in
@@ -47,6 +34,7 @@ std::optional<Value> read_time(const std::string& text) {
     if (std::sscanf(start, "%2u/%2u/%4d%n", &month, &day, &year, &end) != 3 &&
         std::sscanf(start, "%4d%*1[-/]%2u%*1[-/]%2u%n", &year, &month, &day, &end) != 3)
       return std::nullopt;
+    if (year < 100) return std::nullopt;  // the century would be a guess
     int more = 0;
     if (std::sscanf(start + end, "%*1[ T]%2u:%2u%n:%2u%nZ%n", &hour, &minute, &more, &second, &more, &more) >= 2)
       end += more;
@@ -77,8 +65,8 @@ std::optional<Value> convert_text(const std::string& text, Scalar scalar) {
   if (scalar == Scalar::DateTime) return read_time(text);
   if (scalar == Scalar::Boolean && (same_folded(text, "true") || same_folded(text, "false")))
     return same_folded(text, "true");
-  if (const auto number = read_digits<std::uint64_t>(text)) return fit_integer(*number, false, scalar);
-  if (const auto number = read_digits<std::int64_t>(text)) return convert(*number, {scalar});
+  if (const auto number = clus::read_number<std::uint64_t>(text)) return fit_integer(*number, false, scalar);
+  if (const auto number = clus::read_number<std::int64_t>(text)) return convert(*number, {scalar});
   return std::nullopt;
 }
 
@@ -137,12 +125,13 @@ std::string time_of_filetime(std::uint64_t ticks) {
 }
 
 std::optional<long double> read_number(std::string_view text) {
-  if (text.starts_with("0x") || text.starts_with("0X")) return read_digits<std::uint64_t>(text.substr(2), 16);
+  if (text.starts_with("0x") || text.starts_with("0X")) return clus::read_number<std::uint64_t>(text.substr(2), 16);
   const bool is_negative = text.starts_with('-');
   if (is_negative || text.starts_with('+')) text.remove_prefix(1);
   const std::size_t point = text.find('.');
   const std::string_view decimals = point == text.npos ? "0" : text.substr(point + 1);
-  const auto whole = read_digits<std::uint64_t>(text.substr(0, point)), fraction = read_digits<std::uint64_t>(decimals);
+  const auto whole = clus::read_number<std::uint64_t>(text.substr(0, point)),
+             fraction = clus::read_number<std::uint64_t>(decimals);
   if (!whole || !fraction) return std::nullopt;
   return (*whole + *fraction / std::pow(10.0L, decimals.size())) * (is_negative ? -1 : 1);
 }

@@ -1,7 +1,6 @@
 #include "tasks/networks.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
@@ -10,15 +9,11 @@
 namespace clus::tasks {
 
 Address read_address(const std::string& text) {
-  const std::size_t slash = std::min(text.find('/'), text.size());
-  const auto ip = parse_ip(text.substr(0, slash));
-  Address address{text.substr(0, slash), ip.value_or(IpAddress()), ip && ip->v6 ? 64U : 24U, slash < text.size()};
-  const char* const end = text.data() + text.size();
-  const auto read =
-      address.has_prefix ? std::from_chars(&text[slash + 1], end, address.prefix) : std::from_chars_result{end, {}};
-  if (!ip || read.ec != std::errc() || read.ptr != end)
-    refuse_argument('\'' + printable(text) + "' is not an IP address.");
-  return address;
+  if (const auto read = parse_prefixed(text))
+    return {text.substr(0, text.find('/')), read->address, read->prefix, true};
+  const auto ip = parse_ip(text);
+  if (!ip) refuse_argument('\'' + printable(text) + "' is not an IP address.");
+  return {text, *ip, ip->v6 ? 64U : 24U, false};
 }
 
 std::vector<Address> read_addresses(const Texts& texts) {

@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "base/error_names.hpp"
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "clusapi/outcome.h"
 #include "property_list/list_view.hpp"
@@ -156,9 +157,7 @@ Handle create_resource(const Handle& group, const std::string& type, const std::
 }
 
 void depend(const Handle& resource, const char* word, const std::vector<Handle>& providers) {
-  std::string expression;
-  for (const Handle& each : providers)
-    expression += (expression.empty() ? "[" : ' ' + std::string(word) + " [") + each.id() + ']';
+  const std::string expression = '[' + joined(providers, "] " + std::string(word) + " [", &Handle::id) + ']';
   if (!providers.empty()) check(SetClusterResourceDependencyExpression(resource.resource(), wide(expression).c_str()));
 }
 

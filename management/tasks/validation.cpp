@@ -94,7 +94,7 @@ void require_feature(const Examined& it) {
 
 // Normalizes the name, signature or GUID of a disk or pool for comparison.
 std::string storage_key(const std::string& text) {
-  const auto signature = read_dword(text);
+  const auto signature = read_decimal_or_hex(text);
   return signature ? std::to_string(*signature) : fold_case(plain_guid(text).value_or(text));
 }
 

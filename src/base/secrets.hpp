@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 
 namespace clus {
@@ -17,9 +18,7 @@ inline bool begins_word(std::string_view name, std::size_t at) {
 }
 
 inline bool names_a_secret(std::string_view name) {
-  std::string folded(name);  // only ASCII letters are folded, so that positions match those in `name`
-  for (char& each : folded)
-    if (each >= 'a' && each <= 'z') each = static_cast<char>(each - 'a' + 'A');
+  std::string folded = upper_ascii(name);  // positions match those in `name`
   if (folded.find("PASSW") != std::string::npos || folded.find("PASSPHRASE") != std::string::npos) return true;
   for (const std::string_view harmless : {"PASSIVE", "BYPASS", "PASSTHR", "KEYBOARD", "KEYWORD"})
     for (std::size_t at = folded.find(harmless); at != std::string::npos; at = folded.find(harmless, at + 1))

@@ -6,18 +6,10 @@
 #include <optional>
 #include <string_view>
 
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 
 namespace clus {
-
-// Parses a 32-bit number, such as an error code: decimal, or hexadecimal after 0x.
-inline std::optional<std::uint32_t> read_dword(std::string_view text) {
-  const bool is_hex = text.starts_with("0x") || text.starts_with("0X");
-  const char* const end = text.data() + text.size();
-  std::uint32_t number = 0;
-  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, number, is_hex ? 16 : 10);
-  return read.ec == std::errc() && read.ptr == end ? std::optional(number) : std::nullopt;
-}
 
 // Reads a whole number with the unit ms, s, m, h or d, and returns milliseconds.
 inline std::optional<std::int64_t> read_duration(std::string_view text) {
@@ -35,7 +27,7 @@ inline constexpr char kPriorities[] = "High, Medium, Low, NoAutoStart or a numbe
 // Parses the non-decimal forms of a numeric property: a name such as "High" for Priority, or hexadecimal for
 // DiskSignature.
 inline std::optional<std::uint32_t> read_named_number(std::string_view property, std::string_view text) {
-  if (same_folded(property, "DiskSignature")) return read_dword(text);
+  if (same_folded(property, "DiskSignature")) return read_decimal_or_hex(text);
   for (std::uint32_t number = 0; const std::string_view each : {"NoAutoStart", "Low", "Medium", "High"}) {
     if (same_folded(property, "Priority") && same_folded(text, each)) return number;
     number += 1000;

@@ -1,8 +1,8 @@
 #include "config/json_cursor.hpp"
 
 #include <algorithm>
-#include <charconv>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "base/user_values.hpp"
 #include "base/visit.hpp"
@@ -32,12 +32,8 @@ void JsonCursor::members(std::initializer_list<Member> known) const {
         std::find_if(known.begin(), known.end(), [&](const Member& entry) { return entry.first == name; });
     if (found != known.end()) return found->second(value);
     std::vector<std::string_view> keys;
-    std::string names;
-    for (const Member& entry : known) {
-      keys.push_back(entry.first);
-      names += (names.empty() ? "" : ", ") + std::string(entry.first);
-    }
-    value.refuse("is not a known key" + suggestion(name, keys) + "one of " + names);
+    for (const Member& entry : known) keys.push_back(entry.first);
+    value.refuse("is not a known key" + suggestion(name, keys) + "one of " + joined(keys, ", ", std::identity()));
   });
 }
 
@@ -50,9 +46,7 @@ std::string JsonCursor::suggestion(std::string_view written, const std::vector<s
 
 void JsonCursor::refuse_choice(const std::vector<std::string_view>& names) const {
   const auto* written = std::get_if<std::string>(&value_.data);
-  std::string quoted;
-  for (const std::string_view name : names) quoted += (quoted.empty() ? "\"" : ", \"") + std::string(name) + "\"";
-  refuse("is " + described() + suggestion(written ? *written : "", names) + "one of " + quoted);
+  refuse("is " + described() + suggestion(written ? *written : "", names) + "one of " + joined(names, ", ", in_quotes));
 }
 
 void JsonCursor::each_member(const std::function<void(const std::string&, const JsonCursor&)>& visit) const {
@@ -93,7 +87,7 @@ std::int64_t JsonCursor::number(std::int64_t least, std::int64_t most) const {
 
 std::uint32_t JsonCursor::code(std::uint32_t least) const {
   const auto* text = std::get_if<std::string>(&value_.data);
-  if (const auto code = text ? read_dword(*text) : std::nullopt; code && *code >= least) return *code;
+  if (const auto code = text ? read_decimal_or_hex(*text) : std::nullopt; code && *code >= least) return *code;
   return static_cast<std::uint32_t>(number(least, 0xFFFF'FFFF));
 }
 

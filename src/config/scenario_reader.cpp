@@ -5,6 +5,7 @@
 #include <span>
 
 #include "base/error_names.hpp"
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "base/user_values.hpp"
 #include "faults/phases.hpp"
@@ -31,7 +32,7 @@ std::string text_or_nothing(const JsonCursor& at) {
 }
 
 std::uint32_t read_phase(const JsonCursor& at, std::span<const Phase> phases, const std::string& owner) {
-  std::string known;
+  std::vector<std::string> known;
   std::vector<std::string_view> names;
   const std::string given = text_or_nothing(at);
   for (const Phase phase : phases) {
@@ -40,16 +41,16 @@ std::uint32_t read_phase(const JsonCursor& at, std::span<const Phase> phases, co
     if (same_folded(given, name) || same_folded(given, "ClusterSetupPhase" + std::string(name)) || at.is_number(number))
       return number;
     names.push_back(name);
-    known += (known.empty() ? "" : ", ") + std::to_string(number) + " " + std::string(name);
+    known.push_back(std::to_string(number) + " " + std::string(name));
   }
   at.refuse("is " + at.described() + JsonCursor::suggestion(at.is_text() ? at.described() : "", names) + "a phase of " +
-            owner + ", by number or name: " + known);
+            owner + ", by number or name: " + joined(known, ", "));
   return 0;
 }
 
 Error read_status(const JsonCursor& at) {
   const std::uint32_t named = code_called(text_or_nothing(at)).value_or(0);
-  if (at.is_text() && named == 0 && !read_dword(text_or_nothing(at)))
+  if (at.is_text() && named == 0 && !read_decimal_or_hex(text_or_nothing(at)))
     at.refuse("is " + at.described() + "; expected a known error name such as \"ERROR_TIMEOUT\", or an error's number");
   return from_win32(named != 0 ? named : at.code(1));
 }

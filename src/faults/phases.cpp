@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/error_names.hpp"
+#include "base/format.hpp"
 #include "base/text.hpp"
 
 namespace clus::faults {
@@ -56,11 +57,7 @@ std::string number_and_name(const CallPhase& phase) {
   return std::to_string(static_cast<std::uint32_t>(phase.phase)) + " " + std::string(phase.name);
 }
 
-std::string list_of_phases(const std::vector<CallPhase>& phases) {
-  std::string text;
-  for (const CallPhase& phase : phases) text += (text.empty() ? "" : ", ") + number_and_name(phase);
-  return text;
-}
+std::string list_of_phases(const std::vector<CallPhase>& phases) { return joined(phases, ", ", number_and_name); }
 
 }  // namespace
 

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <fstream>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "clusapi/remove_tree.hpp"
 #include "launch/paths.hpp"
@@ -16,14 +17,13 @@ std::filesystem::path folder_of_gaps(const std::string& state_dir, Gap kind) {
 }
 
 std::string file_of_gap(const std::string& name) {
-  constexpr char kDigits[] = "0123456789ABCDEF";
   std::string file;
   for (const char letter : name) {
     const auto byte = static_cast<unsigned char>(letter);
     if (byte > ' ' && byte <= '~' && std::string_view(R"(%/\:*?"<>|)").find(letter) == std::string_view::npos)
       file += letter;
     else
-      file += {'%', kDigits[byte / 16], kDigits[byte % 16]};
+      file += '%' + upper_ascii(hex_digits(byte, 2));
   }
   return file;
 }
@@ -40,11 +40,11 @@ std::string name_of_gap(const std::u8string& file) {
 
 // Joins the names with commas. Names that differ only in case are listed once, because PowerShell commands ignore case.
 std::string list_of_gaps(const std::set<std::string>& names) {
-  std::string list;
+  std::vector<std::string> list;
   std::set<std::string> listed;
   for (const std::string& name : names)
-    if (listed.insert(fold_case(name)).second) list += (list.empty() ? "" : ", ") + name;
-  return list;
+    if (listed.insert(fold_case(name)).second) list.push_back(name);
+  return joined(list, ", ");
 }
 
 }  // namespace

@@ -1,9 +1,9 @@
 #include "command.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
+#include "base/numbers.hpp"
 #include "base/user_values.hpp"
 #include "failure.hpp"
 #include "text.hpp"
@@ -116,9 +116,8 @@ unsigned long Call::number(const std::string& option, unsigned long otherwise, u
   const auto duration = is_time ? clus::read_duration(value) : std::nullopt;
   if (duration && std::cmp_greater_equal(*duration, least) && std::cmp_less_equal(*duration, kMost))
     return static_cast<unsigned long>(*duration);
-  unsigned long number = 0;
-  const auto read = std::from_chars(value.data(), value.data() + value.size(), number);
-  if (read.ec != std::errc() || read.ptr != value.data() + value.size() || number < least || number > kMost) {
+  const unsigned long number = clus::read_number<unsigned long>(value).value_or(kMost + 1UL);
+  if (number < least || number > kMost) {
     const std::string unit = is_time ? " milliseconds, or a whole number with ms, s, m, h or d, up to 24d"
                              : known && known->value == "MB" ? " megabytes, without a unit"
                                                              : "";

@@ -1,6 +1,7 @@
 #include <iterator>
 
 #include "actions.hpp"
+#include "base/format.hpp"
 #include "computer_commands.hpp"
 #include "dll_hosting.hpp"
 #include "explore/commands.hpp"
@@ -37,9 +38,7 @@ const char* const kExits = "If --wait times out, the exit status is 2 and the op
 void add_common(std::vector<Command>& all, const std::string& noun, Kind kind, const std::string& nouns,
                 const std::string& shown) {
   const std::string name = noun == "type" ? "TYPE" : noun == "interface" ? "INTERFACE" : info(kind).noun;
-  std::string upper = name;
-  for (char& letter : upper) letter = letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 'a' + 'A') : letter;
-  const Argument object{upper, Count::One, kind};
+  const Argument object{clus::upper_ascii(name), Count::One, kind};
   all.push_back({noun + " list", {}, {}, {kJson}, "List " + nouns, {}, list_objects, kind});
   all.push_back(
       {noun + " show", {}, {object}, {kJson}, "Show a " + std::string(info(kind).noun) + shown, {}, show_object, kind});

@@ -5,6 +5,7 @@
 #include <cstdio>
 
 #include "base/file_time.hpp"
+#include "base/format.hpp"
 #include "failure.hpp"
 #include "messages.hpp"
 #include "tasks/waiting.hpp"
@@ -38,19 +39,7 @@ bool warn_if_elsewhere(const Handle& group, const std::string& node) {
   return !warning.empty();
 }
 
-std::string time_in_utc(std::int64_t unix_ms) {
-  namespace chrono = std::chrono;
-  const chrono::sys_time<chrono::milliseconds> moment{chrono::milliseconds(unix_ms)};
-  const auto midnight = chrono::floor<chrono::days>(moment);
-  const chrono::year_month_day date(midnight);
-  const chrono::hh_mm_ss clock(moment - midnight);
-  char text[96];
-  std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02d.%03dZ", static_cast<int>(date.year()),
-                static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
-                static_cast<int>(clock.hours().count()), static_cast<int>(clock.minutes().count()),
-                static_cast<int>(clock.seconds().count()), static_cast<int>(clock.subseconds().count()));
-  return text;
-}
+std::string time_in_utc(std::int64_t unix_ms) { return clus::utc_text(unix_ms * 1000, "%FT%T", 3) + 'Z'; }
 
 bool library_explains() { return explanation_function() != nullptr; }
 

@@ -1,8 +1,8 @@
 #include "fault_options.hpp"
 
-#include <charconv>
 #include <optional>
 
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "code_names.h"
 #include "failure.hpp"
@@ -43,15 +43,6 @@ std::vector<std::string> all_names(NameAt name_at) {
 
 [[noreturn]] void refuse_fault(const Call& call, const std::string& why) { throw WrongUsage{why, call.command->words}; }
 
-std::optional<std::uint32_t> decimal_or_hex(const std::string& word) {
-  const bool is_hex = word.starts_with("0x") || word.starts_with("0X");
-  const char* const end = word.data() + word.size();
-  std::uint32_t number = 0;
-  const auto read = std::from_chars(word.data() + (is_hex ? 2 : 0), end, number, is_hex ? 16 : 10);
-  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-  return number;
-}
-
 // Returns the index of the option's value in `words`, ignoring case. Throws WrongUsage if the value is not listed.
 std::size_t choice_of(const Call& call, const std::string& option, const std::vector<std::string>& words) {
   const std::string given = call.text(option);
@@ -65,7 +56,7 @@ std::size_t choice_of(const Call& call, const std::string& option, const std::ve
 // Parses an option's value as a number, or as a constant's name with or without `prefix`, such as "ERROR_".
 std::uint32_t number_or_name(const Call& call, const std::string& option, NameAt name_at, const std::string& prefix) {
   const std::string given = call.text(option);
-  if (const auto number = decimal_or_hex(given)) return *number;
+  if (const auto number = clus::read_decimal_or_hex(given)) return *number;
   std::uint32_t named = 0;
   for (std::size_t i = 0; const char* name = name_at(i, &named); ++i)
     if (same_name(name, given) || same_name(name, prefix + given) || same_name(prefix + name, given)) return named;
@@ -189,7 +180,7 @@ Fault fault_asked_for(const Call& call) {
 }
 
 std::uint32_t fault_number_in(const Call& call, const std::string& word) {
-  const std::uint32_t number = decimal_or_hex(word).value_or(0);
+  const std::uint32_t number = clus::read_decimal_or_hex(word).value_or(0);
   if (number == 0) refuse_fault(call, '"' + word + "\" is not a fault number; \"clusctl fault list\" shows them");
   return number;
 }

@@ -1,6 +1,7 @@
 #include <cstring>
 
 #include "actions.hpp"
+#include "base/numbers.hpp"
 #include "change.hpp"
 #include "explanations.hpp"
 #include "failure.hpp"
@@ -25,7 +26,7 @@ void prefer(HCLUSTER cluster, HGROUP group, const std::vector<std::string>& name
 
 std::vector<unsigned long> node_numbers(HCLUSTER cluster, const std::vector<std::string>& names) {
   std::vector<unsigned long> numbers;
-  for (const auto& name : names) numbers.push_back(std::stoul(open_node(cluster, name).id()));
+  for (const auto& name : names) numbers.push_back(clus::stored_number(open_node(cluster, name).id()));
   return numbers;
 }
 

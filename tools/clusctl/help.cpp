@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "actions.hpp"
+#include "base/format.hpp"
 #include "examples.hpp"
 #include "failure.hpp"
 #include "suggest.hpp"
@@ -248,8 +249,7 @@ std::string command_table() {
   std::string text = "| command | what it does | options |\n| --- | --- | --- |\n";
   for (const auto& command : commands()) {
     if (command.hidden) continue;
-    std::string options;
-    for (const auto& option : command.options) options += (options.empty() ? "`" : ", `") + named(option) + "`";
+    const std::string options = joined(command.options, ", ", [](const auto& each) { return '`' + named(each) + '`'; });
     text +=
         "| `" + markdown(short_form(command)) + "` | " + markdown(command.summary) + " | " + markdown(options) + " |\n";
   }

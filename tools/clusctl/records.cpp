@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/format.hpp"
 #include "clusters.hpp"
 #include "explanations.hpp"
 #include "failure.hpp"
@@ -259,11 +260,7 @@ Json read_cluster(HCLUSTER cluster) {
   std::string name;
   check(read_text(name,
                   [&](WCHAR* buffer, DWORD* cch) { return GetClusterInformation(cluster, buffer, cch, &version); }));
-  const auto dotted = [](auto... numbers) {
-    std::string text;
-    ((text += (text.empty() ? "" : ".") + std::to_string(numbers)), ...);
-    return text;
-  };
+  const auto dotted = [](auto... numbers) { return joined({std::to_string(numbers)...}, "."); };
   const DWORD level = version.dwClusterHighestVersion;
   return {{"name", name},
           {"version", dotted(version.MajorVersion, version.MinorVersion, version.BuildNumber)},

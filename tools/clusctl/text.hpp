@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "base/format.hpp"
 #include "client/calls.hpp"
 #include "text.h"
 
@@ -16,7 +17,7 @@ Wide wide(const std::string& text);
 // Replaces control characters with spaces, so that the text is safe to print.
 std::string one_line(std::string text);
 
-std::string joined(const std::vector<std::string>& words, const std::string& separator);
+using clus::joined;
 
 // Splits text at commas, trims spaces from each part, and drops empty parts.
 std::vector<std::string> split_at_commas(const std::string& text);

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <cstdint>
 
+#include "base/numbers.hpp"
 #include "json.hpp"
 #include "property_list/property_list.hpp"
 #include "text.hpp"
@@ -36,12 +37,9 @@ const ValueType& type_of_format(WORD format) {
 
 template <class Number>
 std::optional<std::string> number_from_text(const std::string& text) {
-  Number number{};
-  const bool is_hex = (text.starts_with("0x") || text.starts_with("0X")) && text[2] != '-';
-  const char* const end = text.data() + text.size();
-  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, number, is_hex ? 16 : 10);
-  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-  return clus::property_list::number_bytes(static_cast<std::uint64_t>(number), sizeof number);
+  const auto number = clus::read_decimal_or_hex<Number>(text);
+  if (!number) return std::nullopt;
+  return clus::property_list::number_bytes(static_cast<std::uint64_t>(*number), sizeof *number);
 }
 
 // Parses a list of the form `"a", "b"`, without escapes. Returns an empty vector if `text` has another form.

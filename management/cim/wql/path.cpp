@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 
 namespace clus::cim {
@@ -41,8 +42,7 @@ Value take_key(Scanner& scanner, const Member& key) {
 void take_keys(Scanner& scanner, Instance& path) {
   const auto keys = path.type->keys();
   const auto wrong_keys = [&] {
-    std::string names;
-    for (const Member& each : keys) names += (names.empty() ? "" : ", ") + each.name;
+    const std::string names = joined(keys, ", ", &Member::name);
     return invalid_query("A path of " + path.type->name + " names each of its keys once: " + names + '.');
   };
   if (path.type->name == "Win32_OperatingSystem" && scanner.take("=@")) {  // "=@" is WMI's syntax for a singleton

@@ -6,6 +6,7 @@
 #include "api/control/answers.hpp"
 #include "api/edge/text_io.hpp"
 #include "base/crc32.hpp"
+#include "base/guid_text.hpp"
 #include "model/hosting/maintenance.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/registry/registry.hpp"
@@ -71,16 +72,7 @@ Result<std::optional<VirtualDisk>> disk_at_path(const Request& request) {
 
 // ---- value lists ----------------------------------------------------------------------------------------------------
 
-GUID guid_of(const std::string& text) {
-  GUID guid = {};
-  unsigned a = 0, b = 0, c = 0, d[8] = {};
-  std::sscanf(text.c_str(), "%8x-%4x-%4x-%2x%2x-%2x%2x%2x%2x%2x%2x", &a, &b, &c, &d[0], &d[1], &d[2], &d[3], &d[4], &d[5], &d[6], &d[7]);
-  guid.Data1 = a;
-  guid.Data2 = static_cast<decltype(guid.Data2)>(b);
-  guid.Data3 = static_cast<decltype(guid.Data3)>(c);
-  for (int i = 0; i < 8; ++i) guid.Data4[i] = static_cast<unsigned char>(d[i]);
-  return guid;
-}
+GUID guid_of(const std::string& text) { return parse_guid<GUID>(text).value_or(GUID{}); }
 
 // Returns a structure with nothing but the flags and the name of the device.
 template <class Info>

@@ -116,11 +116,9 @@ Status check_free_memory(std::size_t bytes) {
 
 Error refuse_argument(const std::string& why) { return cause::keep(Error::InvalidParameter, why); }
 
-std::string quoted_name(std::string_view name) { return '"' + printable(name) + '"'; }
-
 std::string suggestion_for(std::string_view written, const std::vector<std::string_view>& known) {
   const std::string_view meant = config::nearest(written, known);
-  return meant.empty() ? std::string() : " Did you mean " + quoted_name(meant) + "?";
+  return meant.empty() ? std::string() : " Did you mean " + in_quotes(meant) + "?";
 }
 
 Status check_members(Json& object, const Parameters& parameters) {
@@ -128,15 +126,15 @@ Status check_members(Json& object, const Parameters& parameters) {
   for (const Parameter& each : parameters) known.push_back(each.name);
   for (const auto& member : object.items())
     if (std::find(known.begin(), known.end(), member.key()) == known.end())
-      return refuse_argument("There is no argument " + quoted_name(member.key()) + "." +
+      return refuse_argument("There is no argument " + in_quotes(member.key()) + "." +
                              suggestion_for(member.key(), known) + list_of_known(known));
   for (const Parameter& each : parameters) {
     const std::string name(each.name);
     if (!object.contains(name) || object[name].is_null()) {
-      if (each.is_required) return refuse_argument("The argument " + quoted_name(name) + " is missing.");
+      if (each.is_required) return refuse_argument("The argument " + in_quotes(name) + " is missing.");
       object.erase(name);
     } else if (const char* const wanted = missed_type(object[name], each.type)) {
-      return refuse_argument("The argument " + quoted_name(name) + " must be " + wanted + ".");
+      return refuse_argument("The argument " + in_quotes(name) + " must be " + wanted + ".");
     }
   }
   return {};

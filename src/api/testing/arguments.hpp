@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/result.hpp"
+#include "base/text.hpp"
 
 namespace clus::api::testing {
 
@@ -35,9 +36,6 @@ Status check_members(Json& object, const Parameters& parameters);
 
 // Records `why` as the explanation for the caller, and returns InvalidParameter.
 Error refuse_argument(const std::string& why);
-
-// Returns a name in quotes, with unprintable characters made safe for an error message.
-std::string quoted_name(std::string_view name);
 
 // Returns ` Did you mean "X"?` for the known word that is most similar to `written`, or an empty string if none is
 // close.

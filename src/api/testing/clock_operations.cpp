@@ -1,24 +1,13 @@
 // Test operations that read and advance the clock of the simulated clusters.
 #include <chrono>
-#include <cstdio>
 
 #include "api/testing/operation.hpp"
+#include "base/format.hpp"
 
 namespace clus::api::testing {
 namespace {
 
-std::string local_time_text(Millis local_ms) {
-  using namespace std::chrono;
-  const sys_time<milliseconds> local{milliseconds(local_ms)};
-  const year_month_day day(floor<days>(local));
-  const hh_mm_ss time(local - floor<days>(local));
-  char text[80];
-  std::snprintf(text, sizeof text, "%04d-%02u-%02u %02d:%02d:%02d", static_cast<int>(day.year()),
-                static_cast<unsigned>(day.month()), static_cast<unsigned>(day.day()),
-                static_cast<int>(time.hours().count()), static_cast<int>(time.minutes().count()),
-                static_cast<int>(time.seconds().count()));
-  return text;
-}
+std::string local_time_text(Millis local_ms) { return utc_text(local_ms * 1000, "%F %T"); }
 
 Result<Json> show_clock(const TestRequest& request) {
   const Clock& clock = request.engine().clock();

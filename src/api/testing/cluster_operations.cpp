@@ -103,7 +103,7 @@ Result<Json> stored_list(model::Context context, const std::string& id, const st
   if (name == "networks") return stored_names<model::list::kNetworks>(context, id);
   if (name == "networkInterfaces") return stored_names<model::list::kInterfaces>(context, id);
   if (name == "resiliency") return stored_resiliency(context, id);
-  return refuse_argument("There is no list " + quoted_name(name) +
+  return refuse_argument("There is no list " + in_quotes(name) +
                          ". There are groups, resources, resourceTypes, networks, networkInterfaces and resiliency.");
 }
 

@@ -11,7 +11,7 @@ Status canonicalize_host(std::string& text, const model::Subnet& subnet) {
   const auto address = parse_ip(text);
   if (!address || !subnet.contains(*address) || why_no_host(*address, subnet.prefix) != nullptr ||
       (*address == subnet.network && subnet.prefix + 1 < address->bits()))
-    return refuse_argument(quoted_name(text) + " is not a host address in subnet " + subnet.text() + ".");
+    return refuse_argument(in_quotes(text) + " is not a host address in subnet " + subnet.text() + ".");
   text = ip_text(*address);
   return {};
 }
@@ -22,16 +22,16 @@ Status add_adapter(const std::string& name, Json json, model::Computer& computer
       json, {{"subnet", Type::Text, true}, {"address", Type::Text}, {"gateway", Type::Text}, {"dhcp", Type::Flag}});
   if (!checked) return checked;
   if (!model::check_object_name(name) || !model::check_object_name(computer.name + " - " + name))
-    return refuse_argument("Invalid adapter name " + quoted_name(name) + ".");
+    return refuse_argument("Invalid adapter name " + in_quotes(name) + ".");
   const auto subnet = model::parse_subnet(json.value("subnet", ""));
-  if (!subnet) return refuse_argument(quoted_name(json.value("subnet", "")) + " is not a subnet such as 10.0.0.0/24.");
+  if (!subnet) return refuse_argument(in_quotes(json.value("subnet", "")) + " is not a subnet such as 10.0.0.0/24.");
   model::Adapter adapter{name, *subnet, json.value("address", ""), json.value("gateway", ""),
                          json.value("dhcp", false)};
   for (std::string* text : {&adapter.address, &adapter.gateway})
     if (const Status valid = canonicalize_host(*text, *subnet); !valid) return valid;
   for (const model::Adapter& other : computer.adapters)
     if (other.subnet == *subnet || same_folded(other.name, name))
-      return refuse_argument("The adapters " + quoted_name(other.name) + " and " + quoted_name(name) +
+      return refuse_argument("The adapters " + in_quotes(other.name) + " and " + in_quotes(name) +
                              " need different names and subnets.");
   computer.adapters.push_back(std::move(adapter));
   return {};
@@ -53,7 +53,7 @@ Status read_seen_disks(const Json& json, model::Computer& computer) {
   for (const Json& each : json) {
     const auto& text = each.get_ref<const std::string&>();
     const auto id = model::parse_disk_id(text);
-    if (!id) return refuse_argument(quoted_name(text) + " is not a disk signature or GUID.");
+    if (!id) return refuse_argument(in_quotes(text) + " is not a disk signature or GUID.");
     if (!contains(disks, *id)) disks.push_back(*id);
   }
   return {};
@@ -62,7 +62,7 @@ Status read_seen_disks(const Json& json, model::Computer& computer) {
 Status read_domain(const Json& json, model::Computer& computer) {
   const auto domain = json.get<std::string>();
   if (std::string why; !model::check_name(domain, why))
-    return refuse_argument("The domain " + quoted_name(domain) + " is not a DNS name: " + why + ".");
+    return refuse_argument("The domain " + in_quotes(domain) + " is not a DNS name: " + why + ".");
   computer.domain = same_folded(domain, model::kWorkgroup) ? std::string() : domain;
   return {};
 }
@@ -154,7 +154,7 @@ Status set_features(const Json& names, bool is_installed, model::Computer& compu
   std::vector<std::string>& features = computer.features;
   for (const Json& each : names) {
     const auto& name = each.get_ref<const std::string&>();
-    if (!model::check_object_name(name)) return refuse_argument(quoted_name(name) + " is not the name of a feature.");
+    if (!model::check_object_name(name)) return refuse_argument(in_quotes(name) + " is not the name of a feature.");
     const auto found =
         std::ranges::find_if(features, [&](const std::string& other) { return same_folded(other, name); });
     if (same_folded(name, model::kClusteringFeature))

@@ -7,6 +7,7 @@
 #include "api/testing/computer_json.hpp"
 #include "api/testing/named_computer.hpp"
 #include "base/cause.hpp"
+#include "base/format.hpp"
 #include "base/log.hpp"
 #include "engine/name_match.hpp"
 #include "faults/conditions.hpp"
@@ -23,8 +24,14 @@ namespace {
 Result<std::string> checked_computer_name(const TestRequest& request, const std::string& given) {
   std::string why;
   auto name = model::check_name(request.engine().node_name(given), why);
-  if (!name) return refuse_argument(quoted_name(given) + " is not a computer name: " + why + ".");
+  if (!name) return refuse_argument(in_quotes(given) + " is not a computer name: " + why + ".");
   return name;
+}
+
+// Returns whether the computer is a node, or a test has described it.
+bool is_known(const TestRequest& request, const std::string& name) {
+  const auto is_described = model::is_described(request.engine().model(), name);
+  return (is_described && *is_described) || model::find_cluster(request.engine().model(), name);
 }
 
 Status check_simulated(const TestRequest& request) {
@@ -111,6 +118,8 @@ Result<Json> set_computer(const TestRequest& request) {
   if (!name) return name.error();
   Json arguments = request.arguments;
   const std::string given = request.text("name"), domain(model::domain_of(given));
+  if (std::string why; !model::check_name_to_assign(*name, why) && !is_known(request, *name))
+    return refuse_argument(in_quotes(given) + " is not a computer name: " + why + ".");
   if (!domain.empty() && !parse_ip(given) && !arguments.contains("domain")) arguments["domain"] = domain;
   model::Computer asked{*name};
   if (const Status valid = read_description(arguments, asked); !valid) return valid.error();
@@ -194,18 +203,18 @@ Result<Json> cut_power_of_several(const TestRequest& request) {
   const auto requests = requests_for_each_name(request);
   if (!requests) return requests.error();
   std::vector<std::string> names;
-  std::string warning;
+  std::vector<std::string> warning;
   for (const TestRequest& each : *requests) {
     const auto named = named_computer(each, each.text("name"));
     const auto name = named ? computer_to_change(each, *named) : named.error();
     if (!name) return name.error();
     names.push_back(*name);
     if (const Json reply = reply_for_changed(each, *named); reply.contains("warning"))
-      warning += (warning.empty() ? "" : " ") + reply.value("warning", "");
+      warning.push_back(reply.value("warning", ""));
   }
   if (const Status cut = model::cut_power_together(request.engine().model(), names); !cut) return cut.error();
   for (const std::string& name : names) log::info("computer " + name + " is off");
-  return warning.empty() ? Json::object() : Json::object({{"warning", warning}});
+  return warning.empty() ? Json::object() : Json::object({{"warning", joined(warning, " ")}});
 }
 
 Result<Json> reinstall_computers(const TestRequest& request) {
@@ -339,7 +348,7 @@ Result<Json> resolve_computers(const TestRequest& request) {
   }
   if (const auto wrong = setup::find_wrong_node(written))
     return cause::keep(Error::InvalidName,
-                       "Cannot validate " + quoted_name(written[wrong->at]) + ": " + wrong->reason + ".");
+                       "Cannot validate " + in_quotes(written[wrong->at]) + ": " + wrong->reason + ".");
   return Json(resolved);
 }
 

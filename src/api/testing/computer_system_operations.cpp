@@ -6,7 +6,7 @@
 #include "api/testing/computer_json.hpp"
 #include "api/testing/named_computer.hpp"
 #include "base/cause.hpp"
-#include "base/hex.hpp"
+#include "base/format.hpp"
 #include "clusapi/errors.h"
 #include "clusapi/resource_platform.h"
 #include "engine/computer_programs.hpp"

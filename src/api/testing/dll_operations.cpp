@@ -50,7 +50,7 @@ class HostedDlls {
     const auto program = host::find_program(file);
     if (!program) return program.error();
     if (!launches_.try_emplace(fold_case(type), host::Launch{*program, file, {}, {}}).second)
-      return refuse_argument("The type " + quoted_name(type) + " is named twice");
+      return refuse_argument("The type " + in_quotes(type) + " is named twice");
     offer_.types.push_back({type, file.substr(file.find_last_of("/\\") + 1)});
     return {};
   }

@@ -1,6 +1,5 @@
 // Test operations that take down and restore nodes or quorum, and that add, list and clear injected faults.
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <sstream>
 #include <utility>
@@ -9,6 +8,7 @@
 #include "api/trace/names.hpp"
 #include "base/cause.hpp"
 #include "base/error_names.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "engine/faults.hpp"
 #include "engine/name_match.hpp"
@@ -29,7 +29,7 @@ Result<Json> change_nodes(const TestRequest& request, const Change& change) {
   if (!cluster) return cluster.error();
   const Status changed = change(*cluster);
   if (changed.error() != Error::NodeNotFound || !request.arguments.contains("node")) return empty_reply(changed);
-  return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(request.text("node")) + ".");
+  return cause::keep(Error::NodeNotFound, "The cluster has no node " + in_quotes(request.text("node")) + ".");
 }
 
 // Fails if a command to start or stop a node cannot reach the node's computer.
@@ -121,12 +121,9 @@ std::optional<std::uint32_t> phase_called(std::string_view name) {
 Status resolve_name(Json& fault, const char* member, std::optional<std::uint32_t> (*number_called)(std::string_view)) {
   if (!fault.contains(member) || !fault[member].is_string()) return {};
   const auto text = fault[member].get<std::string>();
-  const bool is_hex = text.starts_with("0x") || text.starts_with("0X");
-  const char* const end = text.data() + text.size();
-  std::uint32_t written = 0;
-  const auto read = std::from_chars(text.data() + (is_hex ? 2 : 0), end, written, is_hex ? 16 : 10);
-  const auto number = read.ec == std::errc() && read.ptr == end ? written : number_called(text);
-  if (!number) return refuse_argument(quoted_name(text) + " is not a known " + member + ".");
+  const auto written = read_decimal_or_hex(text);
+  const auto number = written ? written : number_called(text);
+  if (!number) return refuse_argument(in_quotes(text) + " is not a known " + member + ".");
   fault[member] = *number;
   return {};
 }
@@ -164,7 +161,7 @@ Status translate_keys(Json& fault) {
   for (const auto& [given, listed] : {std::pair("node", "nodes"), std::pair("delay", "delayMs")}) {
     if (!fault.contains(given)) continue;
     if (!fault.emplace(listed, Json(fault.at(given))).second)
-      return refuse_argument("Give either " + quoted_name(given) + " or " + quoted_name(listed) + ".");
+      return refuse_argument("Give either " + in_quotes(given) + " or " + in_quotes(listed) + ".");
     fault.erase(given);
   }
   return {};
@@ -177,10 +174,10 @@ Result<faults::Fault> fault_in_arguments(Json arguments, bool includes_later_for
   if (const Status named = resolve_name(arguments, "code", trace::control_code_called); !named) return named.error();
   for (const char* member : {"program", "object"})
     if (arguments.contains(member) && arguments[member].get_ref<const std::string&>().empty())
-      return refuse_argument("The argument " + quoted_name(member) + " must not be empty.");
+      return refuse_argument("The argument " + in_quotes(member) + " must not be empty.");
   for (const char* member : {"error", "phase", "times", "code", "nth"})
     if (arguments.value(member, 1U) == 0)
-      return refuse_argument("The argument " + quoted_name(member) + " must not be 0.");
+      return refuse_argument("The argument " + in_quotes(member) + " must not be 0.");
   if (!arguments.value("restore", false))
     arguments.erase("number");
   else if (arguments.value("number", 0U) == 0)

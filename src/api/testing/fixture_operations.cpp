@@ -51,7 +51,7 @@ Result<Json> follow_cluster_of_test(const TestRequest& request) {
   if (const Status allowed = request.refuse_on_site("serve a fixture"); !allowed) return allowed.error();
   std::string why;
   const auto wanted = model::read_cluster_name(request.cluster, why);
-  if (!wanted) return refuse_argument(quoted_name(request.cluster) + " is not a cluster name: " + why + ".");
+  if (!wanted) return refuse_argument(in_quotes(request.cluster) + " is not a cluster name: " + why + ".");
   const auto name = model::follow_cluster(request.engine().model(), wanted->label);
   if (!name) return name.error();
   return Json::object({{"name", *name}});
@@ -96,7 +96,7 @@ Result<Json> show_object_without_quorum(const TestRequest& request) {
     each["state"] = constant.substr(std::min(constant.size(), ("Cluster" + kind).size()));
     return each;
   }
-  return cause::keep(Error::NotFound, "The cluster has no " + kind + ' ' + quoted_name(name) + ".");
+  return cause::keep(Error::NotFound, "The cluster has no " + kind + ' ' + in_quotes(name) + ".");
 }
 
 // Returns the warnings to show when a test ends, such as injected faults that never triggered. Ignores errors, so that

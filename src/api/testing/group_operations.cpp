@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "api/testing/operation.hpp"
-#include "base/hex.hpp"
+#include "base/format.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/groups/owners.hpp"
 #include "model/top/group_settings.hpp"

@@ -54,7 +54,7 @@ Result<Json> tell_group_history(const TestRequest& request) {
   const auto group = model::find_object(engine.model(), *id, model::ObjectKind::Group, request.text("group"));
   if (!group) return group.error();
   if (!*group)
-    return cause::keep(Error::GroupNotFound, "The cluster has no group " + quoted_name(request.text("group")) + ".");
+    return cause::keep(Error::GroupNotFound, "The cluster has no group " + in_quotes(request.text("group")) + ".");
   return model::look<Json>(engine.model(), *id, [&](model::Transaction& tx) -> Result<Json> {
     Json entries = Json::array();
     for (const model::HistoryEntry& each : model::history_of(tx, *id, (*group)->name))

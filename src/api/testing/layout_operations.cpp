@@ -17,10 +17,10 @@ Result<model::DeclaredInterface> interface_in(const Json& json, const std::strin
   model::DeclaredInterface declared{json.value("node", ""), json.value("adapter", default_adapter),
                                     json.value("address", ""), json.value("described", false)};
   if (!model::check_object_name(declared.node + " - " + declared.adapter))
-    return refuse_argument("Invalid adapter name " + quoted_name(declared.adapter) + ".");
+    return refuse_argument("Invalid adapter name " + in_quotes(declared.adapter) + ".");
   if (declared.address.empty()) return declared;
   const auto address = parse_ip(declared.address);
-  if (!address) return refuse_argument(quoted_name(declared.address) + " is not a host address in its subnet.");
+  if (!address) return refuse_argument(in_quotes(declared.address) + " is not a host address in its subnet.");
   declared.address = ip_text(*address);
   return declared;
 }
@@ -41,7 +41,7 @@ Result<model::DeclaredNetwork> network_in(Json json, const Parameter& own_member
   model::DeclaredNetwork network{
       json.value("id", ""), json.value("name", ""), *subnet, {}, json.value("allNodes", false)};
   if (!model::check_object_name(network.name))
-    return refuse_argument("Invalid network name " + quoted_name(network.name) + ".");
+    return refuse_argument("Invalid network name " + in_quotes(network.name) + ".");
   std::set<std::string> nodes;
   for (Json& each : json.value("interfaces", Json::array())) {
     if (const Status known = check_members(each, members_of_interface()); !known) return known.error();
@@ -49,9 +49,9 @@ Result<model::DeclaredNetwork> network_in(Json json, const Parameter& own_member
     if (!declared) return declared.error();
     const auto address = parse_ip(declared->address);
     if (address && (!subnet->contains(*address) || why_no_host(*address, subnet->prefix) != nullptr))
-      return refuse_argument(quoted_name(declared->address) + " is not a host address in its subnet.");
+      return refuse_argument(in_quotes(declared->address) + " is not a host address in its subnet.");
     if (!nodes.insert(fold_case(declared->node)).second)
-      return refuse_argument(declared->node + " has two interfaces on the network " + quoted_name(network.name) + ".");
+      return refuse_argument(declared->node + " has two interfaces on the network " + in_quotes(network.name) + ".");
     network.interfaces.push_back(*std::move(declared));
   }
   return network;
@@ -66,7 +66,7 @@ Result<Json> set_networks(const TestRequest& request) {
       return same_folded(other.name, network->name);
     };
     if (std::any_of(networks.begin(), networks.end(), is_namesake))
-      return refuse_argument("Two networks are named " + quoted_name(network->name) + ".");
+      return refuse_argument("Two networks are named " + in_quotes(network->name) + ".");
     networks.push_back(*std::move(network));
   }
   if (networks.empty()) return refuse_argument("A cluster needs at least one network.");

@@ -58,7 +58,7 @@ Result<Json> show_membership(const TestRequest& request) {
 
 Result<std::uint32_t> number_of_node(const model::ClusterView& view, const std::string& name) {
   if (const model::NodeView* const node = view.find(name)) return node->number;
-  return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(name) + ".");
+  return cause::keep(Error::NodeNotFound, "The cluster has no node " + in_quotes(name) + ".");
 }
 
 Result<model::DeclaredNode> declared_node_in(Json json, const model::ClusterView& view) {

@@ -35,7 +35,7 @@ std::string warn_of_unknown_computer(const TestRequest& request, const std::stri
   const std::string suggestion = suggestion_for(first_label(name), {names->begin(), names->end()});
   if (suggestion.empty() && needs_similar) return {};
   const Violation violation{.error = model::refusal::kNoNetworkPath,
-                            .reason = "There is no simulated computer " + quoted_name(name) + "." + suggestion,
+                            .reason = "There is no simulated computer " + in_quotes(name) + "." + suggestion,
                             .remedy = R"(To add one, run "clusctl computer set" first.)"};
   request.engine().config().warnings().warn("a command for an unknown computer", violation);
   return violation.cause();

@@ -95,7 +95,7 @@ Result<Json> start_agent(const TestRequest& request) {
   const std::size_t number = programs.agents.size() + 1;
   const auto agent =
       std::make_shared<AgentOfTest>(request.engine().config().state_dir + "/agent-" + std::to_string(number));
-  agent->description = quoted_name(command.front()) + " on " + request.text("computer");
+  agent->description = in_quotes(command.front()) + " on " + request.text("computer");
   const Status started = agent->process.start(programs.installation.clusctl, request.text("computer"), command);
   if (!started) return started.error();
   programs.agents.push_back(agent);

@@ -34,7 +34,7 @@ Result<Operation> operation_called(std::string_view name) {
       known.push_back(each.name);
     }
   return cause::keep(Error::InvalidFunction,
-                     "The test interface has no operation " + quoted_name(name) + "." + suggestion_for(name, known));
+                     "The test interface has no operation " + in_quotes(name) + "." + suggestion_for(name, known));
 }
 
 // Performs the operation `name` if it is one that needs no session. Otherwise returns nullopt.

@@ -8,8 +8,8 @@
 #endif
 
 #include <chrono>
-#include <cstdio>
 
+#include "base/format.hpp"
 #include "base/log_stamp.hpp"
 #include "base/log_system.hpp"
 #include "base/text.hpp"
@@ -27,31 +27,12 @@ unsigned long thread_id() {
 std::string time_in_record(std::chrono::system_clock::time_point moment) {
   using namespace std::chrono;
   const auto now = floor<microseconds>(moment) + milliseconds(log::clock_offset_ms());
-  const year_month_day day(floor<days>(now));
-  const hh_mm_ss time(now - floor<days>(now));
-  char text[96];
-  std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02d.%06dZ", static_cast<int>(day.year()),
-                static_cast<unsigned>(day.month()), static_cast<unsigned>(day.day()),
-                static_cast<int>(time.hours().count()), static_cast<int>(time.minutes().count()),
-                static_cast<int>(time.seconds().count()), static_cast<int>(time.subseconds().count()));
-  return text;
+  return utc_text(now.time_since_epoch().count(), "%FT%T", 6) + 'Z';
 }
 
 namespace {
 
 std::string string_at(const Json& object, const char* key) { return object.at(key).get<std::string>(); }
-
-std::string in_quotes(const std::string& text) {
-  std::string escaped;
-  for (const char each : text) escaped.append(each == '"' || each == '\\' ? 1 : 0, '\\') += each;
-  return '"' + printable(escaped) + '"';
-}
-
-std::string in_hex(std::uint64_t number) {
-  std::string digits;
-  for (; number != 0 || digits.empty(); number /= 16) digits.insert(0, 1, "0123456789abcdef"[number % 16]);
-  return "0x" + digits;
-}
 
 bool has_bits(std::string_view name) {
   for (const char* part : {"lags", "Access", "Desired", "Filter", "Options", "Information", "Code", "Key", "Version"})
@@ -62,7 +43,7 @@ bool has_bits(std::string_view name) {
 std::string shown_handle(const Json& handle) {
   if (!handle.contains("handle")) return "invalid handle";
   return (handle.contains("closed") ? "closed " : "") + string_at(handle, "kind") + "#" + handle.at("handle").dump() +
-         (handle.contains("name") ? " " + in_quotes(string_at(handle, "name")) : "");
+         (handle.contains("name") ? " " + as_c_string(string_at(handle, "name")) : "");
 }
 
 std::string shown_members(const Json& object);
@@ -70,8 +51,9 @@ std::string shown_members(const Json& object);
 std::string shown(const Json& value, std::string_view name = {}) {  // NOLINT(misc-no-recursion): three levels at most
   if (value.is_null()) return "NULL";
   if (value.is_boolean()) return value.get<bool>() ? "TRUE" : "FALSE";
-  if (value.is_string()) return in_quotes(value.get<std::string>());
-  if (value.is_number()) return has_bits(name) && value != 0 ? in_hex(value.get<std::uint64_t>()) : value.dump();
+  if (value.is_string()) return as_c_string(value.get<std::string>());
+  if (value.is_number())
+    return has_bits(name) && value != 0 ? "0x" + hex_digits(value.get<std::uint64_t>()) : value.dump();
   if (value.is_array()) return "[" + shown_members(value) + "]";
   if (value.empty()) return "...";
   if (value.contains("kind")) return shown_handle(value);
@@ -81,12 +63,11 @@ std::string shown(const Json& value, std::string_view name = {}) {  // NOLINT(mi
 }
 
 std::string shown_members(const Json& object) {  // NOLINT(misc-no-recursion)
-  std::string text;
-  for (const auto& member : object.items()) {
-    if (!text.empty()) text += ", ";
-    text += object.is_array() ? shown(member.value()) : member.key() + "=" + shown(member.value(), member.key());
-  }
-  return text;
+  std::vector<std::string> texts;
+  for (const auto& member : object.items())
+    texts.push_back(object.is_array() ? shown(member.value())
+                                      : member.key() + "=" + shown(member.value(), member.key()));
+  return joined(texts, ", ");
 }
 
 std::string shown_error(const Json& error) {

@@ -48,8 +48,6 @@ class Buffer {
   std::vector<BYTE> bytes_;
 };
 
-std::string in_quotes(const std::string& name) { return "\"" + printable(name) + "\""; }
-
 Answer api_failure(const std::string& what, DWORD error) {
   char16_t words[1001] = {};
   DWORD length = 1001;

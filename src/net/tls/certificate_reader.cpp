@@ -8,6 +8,8 @@
 #include <memory>
 #include <new>
 
+#include "base/format.hpp"
+
 namespace clus::net {
 namespace {
 
@@ -21,12 +23,8 @@ std::string common_name_in(const X509_name_st* names) {
 }
 
 std::string digits_of(const ASN1_INTEGER* number) {
-  const unsigned char* const bytes = ASN1_STRING_get0_data(number);
-  std::string digits;
-  for (int i = 0; i < ASN1_STRING_length(number); ++i) {
-    for (const int half : {bytes[i] >> 4, bytes[i] & 15}) digits += "0123456789ABCDEF"[half];
-  }
-  return digits;
+  const auto* const bytes = reinterpret_cast<const char*>(ASN1_STRING_get0_data(number));
+  return upper_ascii(to_hex({bytes, static_cast<std::size_t>(ASN1_STRING_length(number))}));
 }
 
 // Converts an ASN.1 time to milliseconds since 1970. An invalid time gives 0, so the certificate counts as expired.

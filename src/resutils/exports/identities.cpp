@@ -1,6 +1,7 @@
 // The exported functions that identify, compare and duplicate cluster objects, and find the core resources.
 #include <cstdio>
 
+#include "base/guid_text.hpp"
 #include "resutils/registry.hpp"
 
 using namespace clus;
@@ -37,14 +38,9 @@ DWORD duplicate(Handle object, Handle* copy, HCLUSTER(WINAPI* cluster_of)(Handle
 
 Result<GUID> parse_guid(const Text& text) {
   const auto utf8 = narrow(text);
-  if (!utf8 || utf8->size() != 36) return Error::InvalidData;
-  unsigned part[11] = {};
-  if (std::sscanf(utf8->c_str(), "%8x-%4x-%4x-%2x%2x-%2x%2x%2x%2x%2x%2x", part, part + 1, part + 2, part + 3, part + 4,
-                  part + 5, part + 6, part + 7, part + 8, part + 9, part + 10) != 11)
-    return Error::InvalidData;
-  GUID guid = {part[0], static_cast<WORD>(part[1]), static_cast<WORD>(part[2]), {}};
-  for (int i = 0; i < 8; ++i) guid.Data4[i] = static_cast<BYTE>(part[3 + i]);
-  return guid;
+  const auto guid = utf8 ? clus::parse_guid<GUID>(*utf8) : std::nullopt;
+  if (!guid) return Error::InvalidData;
+  return *guid;
 }
 
 // Returns a string value of the cluster's root registry key, or an empty string if the value is missing.

@@ -1,13 +1,12 @@
 #include "applier.hpp"
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 
 #include "../forming.hpp"
 #include "../messages.hpp"
 #include "../progress.hpp"
 #include "access.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
 #include "format.hpp"
@@ -267,7 +266,7 @@ void Applier::choose_witness() {
     at(wanted_, "lowerPriorityNode");
     const std::string& node = wanted_.lower_priority_node;
     const std::string id = node.empty() ? "0" : Opened(cluster_, Sort::Node, node).ask_text(CLCTL_GET_ID);
-    const auto number = static_cast<std::uint32_t>(std::strtoul(id.c_str(), nullptr, 10));
+    const auto number = clus::stored_number(id);
     check(Opened(cluster_, Sort::Cluster, {})
               .send(CLCTL_SET_COMMON_PROPERTIES,
                     property_list_of({number_setting("LowerQuorumPriorityNodeId", number)})));

@@ -4,7 +4,7 @@
 
 #include "../stored_faults.hpp"
 #include "access.hpp"
-#include "base/hex.hpp"
+#include "base/format.hpp"
 #include "faults/json.hpp"
 #include "opened.hpp"
 

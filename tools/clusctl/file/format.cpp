@@ -1,10 +1,10 @@
 #include "format.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "../suggest.hpp"
 #include "../text.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "base/windows_release.hpp"
 #include "clusapi.h"
@@ -63,13 +63,6 @@ constexpr Word kRuleTypes[] = {{"None", CLUS_AFFINITY_RULE_NONE},
                                {"DifferentFaultDomain", CLUS_AFFINITY_RULE_DIFFERENT_FAULT_DOMAIN},
                                {"DifferentNode", CLUS_AFFINITY_RULE_DIFFERENT_NODE}};
 
-std::optional<std::uint32_t> decimal(std::string_view text) {
-  std::uint32_t number = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (read.ec != std::errc() || read.ptr != text.data() + text.size()) return std::nullopt;
-  return number;
-}
-
 std::string word_of(std::span<const Word> words, std::uint32_t number) {
   for (const Word& each : words)
     if (each.number == number) return each.word;
@@ -79,7 +72,7 @@ std::string word_of(std::span<const Word> words, std::uint32_t number) {
 std::optional<std::uint32_t> number_of(std::span<const Word> words, const std::string& word) {
   for (const Word& each : words)
     if (same_name(each.word, word)) return each.number;
-  return decimal(word);
+  return clus::read_number<std::uint32_t>(word);
 }
 
 Names all_of(std::span<const Word> words) {
@@ -375,7 +368,7 @@ std::vector<std::uint32_t> parse_version(const std::string& text) {
   std::vector<std::uint32_t> parts;
   for (std::size_t at = 0; at <= text.size();) {
     const std::size_t dot = std::min(text.find('.', at), text.size());
-    const auto part = decimal(std::string_view(text).substr(at, dot - at));
+    const auto part = clus::read_number<std::uint32_t>(std::string_view(text).substr(at, dot - at));
     if (!part) return {};
     parts.push_back(*part);
     at = dot + 1;

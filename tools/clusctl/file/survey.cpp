@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdlib>
 #include <set>
 #include <utility>
 
 #include "../explanations.hpp"
 #include "../relations.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "beyond_api.hpp"
 #include "defaults.hpp"
@@ -90,7 +90,7 @@ class Survey {
     read_quorum();
     for (const std::string& name : names_of(handle_, Kind::Node)) read_node(name);
     std::stable_sort(cluster_.nodes.begin(), cluster_.nodes.end(), [](const Object& a, const Object& b) {
-      return std::strtoul(a.id.c_str(), nullptr, 10) < std::strtoul(b.id.c_str(), nullptr, 10);
+      return clus::stored_number(a.id) < clus::stored_number(b.id);
     });
     for (const Object& node : cluster_.nodes)
       if (node.id == std::to_string(number_of(properties, "LowerQuorumPriorityNodeId")))

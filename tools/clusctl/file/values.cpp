@@ -4,7 +4,7 @@
 #include <charconv>
 #include <utility>
 
-#include "base/hex.hpp"
+#include "base/format.hpp"
 #include "base/secrets.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"

@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "base/format.hpp"
 #include "base/guid.hpp"
 
 namespace clusctl::ui {
@@ -9,10 +10,7 @@ namespace clusctl::ui {
 std::string new_secret() {
   std::array<std::uint64_t, 4> numbers{};
   clus::SystemRandom().fill(numbers);
-  std::string secret;
-  for (const std::uint64_t number : numbers)
-    for (unsigned shift = 0; shift < 64; shift += 4) secret += "0123456789abcdef"[(number >> shift) & 0xFU];
-  return secret;
+  return clus::to_hex(clus::bytes_in(numbers));
 }
 
 bool is_from_own_page(const clus::net::Request& request) {
