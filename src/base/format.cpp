@@ -26,6 +26,8 @@ std::optional<std::string> from_hex(std::string_view digits) try {
 
 std::string hex_digits(std::uint64_t number, int width) { return fmt::format("{:0{}x}", number, width); }
 
+std::string code_in_hex(std::uint32_t code) { return fmt::format("0x{:08X}", code); }
+
 std::string utc_text(std::int64_t unix_us, std::string_view pattern, std::size_t fraction_digits) {
   using namespace std::chrono;
   // Windows' gmtime() refuses times before 1970, so the calendar of std::chrono splits the time.

@@ -33,6 +33,9 @@ std::string_view bytes_in(const Container& all) {
 // Returns a number in lower-case hexadecimal, without 0x, and padded with zeros to `width`.
 std::string hex_digits(std::uint64_t number, int width = 1);
 
+// Formats a control code or a status as Windows does: 0x0100005A.
+std::string code_in_hex(std::uint32_t code);
+
 // Formats a time in UTC by a pattern of strftime. Appends a point and `fraction_digits` digits, unless that is 0.
 std::string utc_text(std::int64_t unix_us, std::string_view pattern, std::size_t fraction_digits = 0);
 

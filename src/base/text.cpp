@@ -194,6 +194,11 @@ bool same_folded(std::string_view a, std::string_view b) {
   return fold_case(a.substr(at)) == fold_case(b.substr(at));
 }
 
+std::string_view trimmed(std::string_view text, std::string_view blanks) {
+  text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
+  return text.substr(0, text.find_last_not_of(blanks) + 1);
+}
+
 std::string_view first_label(std::string_view name) { return name.substr(0, name.find('.')); }
 
 }  // namespace clus

@@ -51,6 +51,9 @@ std::string as_c_string(std::string_view text);
 std::string fold_case(std::string_view utf8);
 bool same_folded(std::string_view a, std::string_view b);     // whether the keys of both are equal
 
+// Returns the text without the `blanks` at both ends.
+std::string_view trimmed(std::string_view text, std::string_view blanks = " \t\r\n");
+
 // First label of a DNS name ("n1.example.org" -> "n1"); the whole text when there is no dot.
 std::string_view first_label(std::string_view name);
 

@@ -1,12 +1,12 @@
 #include <windows.h>
 
-#include <cstdio>
 #include <new>
 #include <utility>
 #include <vector>
 
 #include "base/cause.hpp"
 #include "base/error_names.hpp"
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "base/windows_path.hpp"
 #include "host/process.hpp"
@@ -41,9 +41,7 @@ class ChildProcess final : public Process {
     DWORD status = 0;
     GetExitCodeProcess(process_, &status);
     if (status < 0x80000000) return "with status " + std::to_string(status);
-    char words[40];
-    std::snprintf(words, sizeof words, "by the exception 0x%08lX", status);
-    return std::string(words) + exception_name(status);
+    return "by the exception " + code_in_hex(status) + exception_name(status);
   }
 
   void kill() override {

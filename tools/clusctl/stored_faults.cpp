@@ -1,6 +1,5 @@
 #include "stored_faults.hpp"
 
-#include "code_names.h"
 #include "faults/json.hpp"
 
 namespace clusctl {
@@ -13,10 +12,6 @@ std::vector<clus::faults::Fault> read_faults(const Session& session, const std::
 
 std::uint32_t store_fault(const Session& session, const std::string& cluster, const clus::faults::Fault& fault) {
   return session.request("fault add", cluster, clus::faults::json_of_fault(fault)).at("number");
-}
-
-Json shown_fault(const clus::faults::Fault& fault) {
-  return clus::faults::json_of_fault(fault, [](std::uint32_t phase) { return name_of_phase(phase); });
 }
 
 }  // namespace clusctl

@@ -15,7 +15,4 @@ std::vector<clus::faults::Fault> read_faults(const Session& session, const std::
 // Injects a fault, and returns the number that identifies it.
 std::uint32_t store_fault(const Session& session, const std::string& cluster, const clus::faults::Fault& fault);
 
-// Returns a fault in the format of `clusctl fault list --json`.
-Json shown_fault(const clus::faults::Fault& fault);
-
 }  // namespace clusctl

@@ -45,11 +45,6 @@ std::string loader_of(std::istream& file) {
   return {};
 }
 
-std::string without_blanks(std::string text) {
-  text.erase(0, text.find_first_not_of(" \t"));
-  return text.erase(text.find_last_not_of(" \t") + 1);
-}
-
 struct Interpreter {
   std::string path{};      // empty if the program needs no interpreter
   std::string argument{};  // the rest of the "#!" line, which the kernel passes as one argument
@@ -66,7 +61,7 @@ Interpreter interpreter_of(const File& program) {
   if (!head.starts_with("#!")) return {};
   const std::string line = without_blanks(head.substr(0, std::min(head.find('\n'), head.find('\0'))).substr(2));
   const std::size_t end = std::min(line.find_first_of(" \t"), line.size());
-  return {line.substr(0, end), without_blanks(line.substr(end))};
+  return {line.substr(0, end), std::string(trimmed(line.substr(end), " \t"))};
 }
 
 // Returns the name of the program that env runs for this "#!" argument, or nothing if that depends on options,

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 
+#include "base/text.hpp"
 #include "runner/processes/ocf.hpp"
 #include "runner/tool.hpp"
 
@@ -14,16 +15,9 @@ namespace {
 
 namespace xml = boost::property_tree::detail::rapidxml;
 
-constexpr std::string_view kXmlSpace = " \t\r\n";
-
-std::string_view without_xml_space(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(kXmlSpace), text.size()));
-  return text.substr(0, text.find_last_not_of(kXmlSpace) + 1);
-}
-
 std::string_view attribute_in(const xml::xml_node<>& element, const char* name) {
   const auto* const found = element.first_attribute(name);
-  return found ? without_xml_space(found->value()) : std::string_view();
+  return found ? trimmed(found->value()) : std::string_view();
 }
 
 Millis duration_in(std::string_view text) {
@@ -32,7 +26,7 @@ Millis duration_in(std::string_view text) {
       {"m", 60'000}, {"min", 60'000}, {"h", 3'600'000}, {"hr", 3'600'000}, {"d", 86'400'000}};
   std::uint32_t count = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-  const auto unit = kUnits.find(without_xml_space({end, text.data() + text.size()}));
+  const auto unit = kUnits.find(trimmed({end, text.data() + text.size()}));
   return error == std::errc() && unit != kUnits.end() ? count * unit->second : 0;
 }
 

@@ -2,13 +2,13 @@
 #include "api/control/control.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #include <cstring>
 
 #include "api/control/dlls.hpp"
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 #include "api/trace/names.hpp"
+#include "base/format.hpp"
 #include "base/limit.hpp"
 #include "base/log.hpp"
 #include "engine/introduction.hpp"
@@ -79,8 +79,7 @@ Status check_host(HNODE host, const ControlTarget& target, DWORD code) {
 void log_unsupported(DWORD code) {
   // The cmdlets, like other programs, find shared volumes by sending this one to every resource.
   if (!engine::is_logged_program() || code == CLUSCTL_RESOURCE_STORAGE_IS_SHARED_VOLUME) return;
-  char number[16];
-  std::snprintf(number, sizeof number, "0x%08X", static_cast<unsigned>(code));
+  const std::string number = code_in_hex(code);
   const std::string name(trace::name_of_control_code(code));
   const std::string line = "Control code " + (name.empty() ? number : name + " (" + number + ")") +
                            " is not supported for this kind or type of object; see control-codes.md.";

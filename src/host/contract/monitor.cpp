@@ -1,9 +1,9 @@
 #include "host/contract/monitor.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "host/steady.hpp"
 
@@ -12,9 +12,7 @@ namespace {
 
 std::string entry_in_words(const Call& call) {
   if (call.entry != Entry::ResourceControl && call.entry != Entry::ResourceTypeControl) return name_of(call.entry);
-  char code[16];
-  std::snprintf(code, sizeof code, " 0x%08X", static_cast<unsigned>(call.control.code));
-  return name_of(call.entry) + code;
+  return name_of(call.entry) + ' ' + code_in_hex(call.control.code);
 }
 
 std::string call_in_words(const Call& call) {

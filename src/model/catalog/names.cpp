@@ -38,11 +38,6 @@ char16_t first_unicode_space(std::string_view name) {
   return 0;
 }
 
-std::string_view without_outer_spaces(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-  return text.substr(0, text.find_last_not_of(' ') + 1);
-}
-
 struct Component {
   std::string_view type, value;
 };
@@ -58,7 +53,7 @@ Component take_component(std::string_view& rest) {
   rest.remove_prefix(std::min(end + 1, rest.size()));
   const std::size_t sign = text.find('=');
   if (sign == std::string_view::npos) return {};
-  return {without_outer_spaces(text.substr(0, sign)), without_outer_spaces(text.substr(sign + 1))};
+  return {trimmed(text.substr(0, sign), " "), trimmed(text.substr(sign + 1), " ")};
 }
 
 }  // namespace

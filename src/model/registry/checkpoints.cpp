@@ -1,9 +1,9 @@
 #include "model/registry/checkpoints.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #include <set>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/refusals.hpp"
@@ -23,11 +23,7 @@ bool is_resource(Transaction& tx, const std::string& cluster_id, const std::stri
 }
 
 // As numbers with leading zeros the names of the values are in order.
-std::string numbered(std::size_t number) {
-  char name[16];
-  std::snprintf(name, sizeof name, "%08zx", number);
-  return name;
-}
+std::string numbered(std::size_t number) { return hex_digits(number, 8); }
 
 std::string free_name(const Record& list) {
   std::set<std::string> taken;

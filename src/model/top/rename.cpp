@@ -1,5 +1,6 @@
 #include "model/top/rename.hpp"
 
+#include "base/text.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -29,11 +30,6 @@ Status rename(Context context, const std::string& cluster_id, ObjectKind kind, c
   });
 }
 
-std::string without_outer_spaces(const std::string& name) {
-  const std::size_t first = name.find_first_not_of(' ');
-  return first == std::string::npos ? std::string() : name.substr(first, name.find_last_not_of(' ') - first + 1);
-}
-
 }  // namespace
 
 Status rename_group(Context context, const std::string& cluster_id, const std::string& id, const std::string& name) {
@@ -45,7 +41,7 @@ Status rename_resource(Context context, const std::string& cluster_id, const std
 }
 
 Status rename_network(Context context, const std::string& cluster_id, const std::string& id, const std::string& name) {
-  return rename(context, cluster_id, ObjectKind::Network, id, without_outer_spaces(name), refusal::kNetworkGone,
+  return rename(context, cluster_id, ObjectKind::Network, id, std::string(trimmed(name, " ")), refusal::kNetworkGone,
                 follow_network_name);
 }
 
