@@ -22,29 +22,39 @@ jobs:
     timeout-minutes: 120
     env:
       PRESET: msvc-${{ matrix.arch }}
+      TARGET: ${{ matrix.arch == 'x64' && 'amd64' || 'x86' }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/cache@v4
+      - uses: actions/checkout@v7
+      - uses: actions/cache@v6
         with:
           path: ~/AppData/Local/vcpkg/archives
           key: vcpkg-${{ matrix.arch }}-${{ hashFiles('vcpkg.json') }}
-      - name: Build
+      - name: Build the product
         run: |
           $studio = vswhere -latest -property installationPath
-          & "$studio/Common7/Tools/Launch-VsDevShell.ps1" -Arch ${{ matrix.arch == 'x64' && 'amd64' || 'x86' }} -HostArch amd64 -SkipAutomaticLocation
+          & "$studio/Common7/Tools/Launch-VsDevShell.ps1" -Arch $env:TARGET -HostArch amd64 -SkipAutomaticLocation
           $PSNativeCommandUseErrorActionPreference = $true
           $env:VCPKG_ROOT = $env:VCPKG_INSTALLATION_ROOT
           cmake --preset $env:PRESET
-          cmake --build --preset $env:PRESET -- -k 0
+          cmake --build --preset $env:PRESET --target installed -- -k 0
           cmake --install "build/$env:PRESET" --prefix "$PWD/stage/${{ matrix.arch }}"
           if (dumpbin /dependents stage/${{ matrix.arch }}/bin/*.dll | Select-String 'vcruntime|msvcp|zlib|libssl|libcrypto') {
             throw 'A DLL depends on a library that is not part of Windows.'
           }
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
         with:
           name: visual-cpp-${{ matrix.arch }}
           path: stage
+      - name: Build the tests
+        if: ${{ !cancelled() }}
+        run: |
+          $studio = vswhere -latest -property installationPath
+          & "$studio/Common7/Tools/Launch-VsDevShell.ps1" -Arch $env:TARGET -HostArch amd64 -SkipAutomaticLocation
+          $env:VCPKG_ROOT = $env:VCPKG_INSTALLATION_ROOT
+          cmake --build --preset $env:PRESET -- -k 0
       - name: Run the API tests
+        if: ${{ !cancelled() }}
         run: ctest --preset $env:PRESET
 
   mingw:
@@ -52,20 +62,27 @@ jobs:
     container: debian:12
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - name: Build
+      - uses: actions/checkout@v7
+      - name: Build the product
         run: |
           scripts/install-dependencies package
-          scripts/build mingw64 installed api_tests resutils_tests throwing_callbacks windows_access_tests preload_tests \
-            test_interface_test wmi_tests
-          scripts/build mingw32 installed throwing_callbacks preload_tests
+          scripts/build mingw64 installed
           cmake --install build/mingw64 --prefix "$PWD/stage/x64"
+          scripts/build mingw32 installed
           cmake --install build/mingw32 --prefix "$PWD/stage/x86"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
         with:
           name: mingw-stage
           path: stage
-      - uses: actions/upload-artifact@v4
+      - name: Build the tests
+        if: ${{ !cancelled() }}
+        run: |
+          scripts/build mingw64 api_tests resutils_tests throwing_callbacks windows_access_tests preload_tests \
+            test_interface_test wmi_tests
+          scripts/build mingw32 throwing_callbacks preload_tests
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
         with:
           name: tests-mingw
           path: |
@@ -74,19 +91,20 @@ jobs:
 
   powershell-module:
     needs: mingw
+    if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: mingw-stage
           path: stage
       - run: powershell/build "$PWD/stage/x64/bin"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: powershell-module
           path: build/powershell/FailoverClusters
@@ -96,8 +114,8 @@ jobs:
     runs-on: windows-2022
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: powershell-module
           path: FailoverClusters
@@ -117,8 +135,8 @@ jobs:
     runs-on: windows-2022
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: powershell-module
           path: build/powershell/FailoverClusters
@@ -135,61 +153,70 @@ jobs:
   # Differences are findings, which the summary lists. The job fails only if it cannot compare.
   compare:
     needs: [mingw, powershell-module]
+    if: ${{ !cancelled() }}
     strategy:
       fail-fast: false
       matrix:
         os: [windows-2022, windows-2025]
+        part: [new-cluster, clients]  # on separate computers, so that neither takes the other's time or changes its host
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     defaults:
       run:
         shell: powershell
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: mingw-stage
           path: stage
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
+        continue-on-error: true  # Windows is worth recording without the module
         with:
           name: powershell-module
           path: stage/powershell/FailoverClusters
-      - name: Windows' own clients
-        run: |
+      - run: |
           Copy-Item tools/compare stage -Recurse
           $null = New-Item results -ItemType Directory
-          stage\compare\compare.cmd -TimeoutSeconds 90 | Tee-Object results/clients.txt
-          exit [int] (-not (Select-String '^works: [1-9]' results/clients.txt))
       - name: A one-node cluster with Microsoft's DLL
-        if: ${{ !cancelled() }}
+        if: matrix.part == 'new-cluster'
+        timeout-minutes: 80
         run: |
           $feature = Install-WindowsFeature Failover-Clustering -IncludeManagementTools
+          "RestartNeeded: $($feature.RestartNeeded)" | Tee-Object results/feature.txt
           if (-not $feature.Success) { throw 'Cannot install Failover Clustering.' }
           powershell -NoProfile -File stage\compare\new-cluster\Compare-NewCluster.ps1 results -DisposableComputer |
             Tee-Object results/differences.txt
           exit [int] (-not (Select-String '^same: \d+, differs' results/differences.txt))
+      - name: Windows' own clients
+        if: matrix.part == 'clients'
+        timeout-minutes: 80
+        run: |
+          stage\compare\compare.cmd -TimeoutSeconds 90 | Tee-Object results/clients.txt
+          exit [int] (-not (Select-String '^works: [1-9]' results/clients.txt))
       - name: Summary
         if: ${{ !cancelled() }}
         run: |
           @('```text'; Get-Content results/*.txt; '```') | Out-File $env:GITHUB_STEP_SUMMARY -Encoding ascii
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ always() }}
         with:
-          name: comparison-${{ matrix.os }}
+          name: comparison-${{ matrix.os }}-${{ matrix.part }}
           path: results
 
   mingw-tests:
     needs: mingw
+    if: ${{ !cancelled() }}
     runs-on: windows-2025
     timeout-minutes: 45
     env:
       GTEST_BRIEF: "1"
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.12"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: tests-mingw
           path: build
@@ -249,15 +276,15 @@ jobs:
       run:
         shell: cmd
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.12"
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
-      - uses: microsoft/setup-msbuild@v2
-      - uses: actions/download-artifact@v4
+      - uses: microsoft/setup-msbuild@v3
+      - uses: actions/download-artifact@v8
         with:
           pattern: ${{ matrix.compiler }}-*
           merge-multiple: true
@@ -265,26 +292,31 @@ jobs:
       - name: Pack
         run: python packaging/pack.py --output dist win-x64=stage/x64 win-x86=stage/x86
       - name: CMake package, x64 and x86
+        if: ${{ !cancelled() }}
         run: |
           cmake -S examples/ctest -B build/x64 -A x64 -DCMAKE_PREFIX_PATH=%CD%\stage\x64 || exit 1
           cmake -S examples/ctest -B build/x86 -A Win32 -DCMAKE_PREFIX_PATH=%CD%\stage\x86 || exit 1
           cmake --build build/x64 && ctest --test-dir build/x64 -C Debug --output-on-failure || exit 1
           cmake --build build/x86 && ctest --test-dir build/x86 -C Debug --output-on-failure
       - name: Exceptions of Visual C++ in callbacks
+        if: ${{ !cancelled() }}
         run: |
           for /f "delims=" %%i in ('vswhere -latest -property installationPath') do call "%%i\VC\Auxiliary\Build\vcvars64.bat"
           cl /EHs /std:c++20 /Istage\x64\include tests\abi\msvc\programs\throwing_callbacks.cpp stage\x64\lib\clusapi.lib stage\x64\lib\resutils.lib || exit 1
           stage\x64\bin\clusctl run -- throwing_callbacks.exe
       - name: Resource DLL
+        if: ${{ !cancelled() }}
         run: |
           set PATH=%CD%\stage\x64\bin;%PATH%
           clusctl run --resource-dll "Sample File=stage\x64\bin\sample_resource.dll" --node N1,N2 -- cmd /c samples\resource_dll\failover.cmd
       - name: NuGet package, C#
+        if: ${{ !cancelled() }}
         run: |
           dotnet restore examples/xunit || exit 1
           dotnet add examples/xunit package clusapi --source %CD%\dist || exit 1
           dotnet test examples/xunit
       - name: .NET Framework 4.8, preloaded
+        if: ${{ !cancelled() }}
         run: |
           dotnet build tests/packages/dotnet/framework --output build/plain || exit 1
           stage\x64\bin\clusctl run --node N1 -- build\plain\framework.exe
@@ -311,7 +343,7 @@ jobs:
     container: debian:12
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: scripts/test
       - run: scripts/test install
       - if: github.ref_type == 'tag'
@@ -323,7 +355,7 @@ jobs:
     container: debian:12  # packages from a newer system would need a newer glibc
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Compare the tag with the version
         run: |
           version=$(sed -n 's/^project(clusapi VERSION \([^ ]*\) .*/\1/p' CMakeLists.txt)
@@ -333,11 +365,11 @@ jobs:
           fi
       - name: Install what the .NET SDK needs
         run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl libicu72
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
       - run: scripts/package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release-packages
           path: build/packages
@@ -351,7 +383,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: release-packages
           path: packages

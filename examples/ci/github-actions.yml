@@ -17,7 +17,7 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           lfs: true
 
@@ -58,7 +58,7 @@ jobs:
           Import-Module "$env:CLUSTER_MODULES/FailoverClusters"
           Invoke-Pester -Path tests/suite -CI
 
-      - uses: actions/setup-python@v5
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.12"
       - name: pytest
@@ -67,7 +67,7 @@ jobs:
           python -m pip install --no-index --find-links vendor clusapi
           python -m pytest tests/pytest
 
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
       - name: xUnit
