@@ -141,6 +141,10 @@ Error refuse(const std::string& what, const std::string& file, const std::string
 }
 
 Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity, const IdentityFiles& files) {
+#if defined(_WIN32)
+  // OpenSSL looks for its configuration in a folder of the build machine, which any user of this computer could create.
+  OPENSSL_init_ssl(OPENSSL_INIT_NO_LOAD_CONFIG, nullptr);
+#endif
   const auto context = std::make_shared<ssl::context>(ssl::context::tls);
   SSL_CTX* const handle = context->native_handle();
   SSL_CTX_set_min_proto_version(handle, TLS1_3_VERSION);
