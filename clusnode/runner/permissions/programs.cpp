@@ -59,7 +59,7 @@ Interpreter interpreter_of(const File& program) {
     return {head[EI_CLASS] == ELFCLASS32 ? loader_of<Elf32_Ehdr, Elf32_Phdr>(file)
                                          : loader_of<Elf64_Ehdr, Elf64_Phdr>(file)};
   if (!head.starts_with("#!")) return {};
-  const std::string line = without_blanks(head.substr(0, std::min(head.find('\n'), head.find('\0'))).substr(2));
+  const std::string line(trimmed(head.substr(0, std::min(head.find('\n'), head.find('\0'))).substr(2), " \t"));
   const std::size_t end = std::min(line.find_first_of(" \t"), line.size());
   return {line.substr(0, end), std::string(trimmed(line.substr(end), " \t"))};
 }

@@ -13,8 +13,8 @@ struct AdvisedTimeouts {
   bool operator==(const AdvisedTimeouts&) const = default;
 };
 
-// Extracts the advised timeouts from an agent's metadata. Scans only the <action> tags, so the XML may lack its
-// beginning. Ignores values that it cannot parse.
+// Extracts the advised timeouts from an agent's metadata. Parses only the <actions> element, so the XML may
+// lack its beginning. Ignores values that it cannot parse.
 AdvisedTimeouts timeouts_in_metadata(std::string_view output);
 
 // Runs the agent's "meta-data" action for up to 20 seconds, and returns the advised timeouts; all 0 if the action

@@ -40,17 +40,6 @@ bool is_address(const Parameter& parameter) {
 
 Json not_shown(Word address) { return address != 0 ? Json::object() : Json(); }
 
-// Converts UTF-16 to UTF-8, replacing each unpaired surrogate with U+FFFD.
-std::string as_utf8(std::u16string_view text) {
-  std::string utf8;
-  while (!text.empty()) {
-    const std::size_t units = text.size() > 1 && !to_utf8(text.substr(0, 1)) && to_utf8(text.substr(0, 2)) ? 2 : 1;
-    utf8 += to_utf8(text.substr(0, units)).value_or("\xEF\xBF\xBD");
-    text.remove_prefix(units);
-  }
-  return utf8;
-}
-
 // Reads a UTF-16 string up to its terminator, but at most `length` code units.
 std::u16string units_at(const void* address, std::size_t length) {
   std::u16string text;
@@ -64,7 +53,7 @@ std::u16string units_at(const void* address, std::size_t length) {
 }
 
 std::string shortened(std::u16string_view text) {
-  return as_utf8(text.substr(0, kShownCharacters)) + (text.size() > kShownCharacters ? "..." : "");
+  return to_utf8_lossy(text.substr(0, kShownCharacters)) + (text.size() > kShownCharacters ? "..." : "");
 }
 
 Json shown_text(const void* address, std::size_t length = SIZE_MAX) {
@@ -181,7 +170,7 @@ Json DescribedCall::input_buffer(std::size_t index) {
     if (names.size() <= kShownItems) names.push_back(names.size() < kShownItems ? Json(property.name) : Json::object());
     if (!names_a_secret(property.name)) continue;
     for (const auto& value : property.values)
-      secrets_.push_back(printable(as_utf8(property_list::text_in(value.data))));
+      secrets_.push_back(printable(to_utf8_lossy(property_list::text_in(value.data))));
   }
   return {{"properties", names}};
 }
