@@ -91,7 +91,8 @@ Error refuse(Error error, const std::string& member, const std::string& reason) 
 std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, const std::string& cluster) {
   std::set<std::string> seen;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (std::string reason; !model::check_name_to_assign(nodes[i], reason)) return WrongNode{i, reason};
+    const auto check = cluster.empty() ? model::check_name : model::check_name_to_assign;  // existing nodes are validated, too
+    if (std::string reason; !check(nodes[i], reason)) return WrongNode{i, reason};
     const std::string key = model::name_key(nodes[i]);
     if (!seen.insert(key).second) return WrongNode{i, "the node is named twice; name each node once"};
     if (key == model::name_key(cluster)) return WrongNode{i, "the node has the name of the cluster"};

@@ -32,12 +32,6 @@ std::string check_label(std::string_view label) {
   return {};
 }
 
-char16_t first_unicode_space(std::string_view name) {
-  for (const char16_t unit : to_utf16(name))
-    if (const Invisible kind = invisible_kind(unit); kind == Invisible::Space || kind == Invisible::NonBreakingSpace) return unit;
-  return 0;
-}
-
 struct Component {
   std::string_view type, value;
 };
@@ -72,6 +66,12 @@ Result<std::string> check_name(std::string_view name, std::string& reason) {
   if (reason.empty() && std::all_of(first.begin(), first.end(), is_digit)) reason = "it has digits only; give a name with a letter, not a number or an address";
   if (!reason.empty()) return Error::InvalidName;
   return std::string(first);
+}
+
+char16_t first_unicode_space(std::string_view name) {
+  for (const char16_t unit : to_utf16(name))
+    if (const Invisible kind = invisible_kind(unit); kind == Invisible::Space || kind == Invisible::NonBreakingSpace) return unit;
+  return 0;
 }
 
 Result<std::string> check_name_to_assign(std::string_view name, std::string& reason) {

@@ -17,6 +17,9 @@ namespace clus::model {
 // Returns the first label, the name by which the object goes. Otherwise InvalidName and why, in `reason`.
 Result<std::string> check_name(std::string_view name, std::string& reason);
 
+// Returns the first space outside ASCII, such as U+00A0, or 0 if the name has none.
+char16_t first_unicode_space(std::string_view name);
+
 // Checks a name that a cluster, node or computer is to get. Unlike check_name(), also refuses the spaces of Unicode,
 // which a stored name can have.
 Result<std::string> check_name_to_assign(std::string_view name, std::string& reason);

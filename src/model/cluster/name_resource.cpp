@@ -1,5 +1,7 @@
 #include "model/cluster/name_resource.hpp"
 
+#include "base/cause.hpp"
+#include "base/text.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
 #include "model/catalog/names.hpp"
@@ -33,7 +35,8 @@ Result<bool> is_name_resource(Context context, const std::string& cluster_id, co
 
 Status check_new_name(Context context, const std::string& cluster_id, const std::string& name) {
   std::string why;
-  if (const auto valid = check_name_to_assign(name, why); !valid) return valid.error();
+  if (const auto valid = check_name_to_assign(name, why); !valid)
+    return cause::keep(valid.error(), in_quotes(name) + " cannot be a network name: " + why + ".");
   return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (tx.read(keys::name(name))) return Error::ClusterNameExists;
     if (tx.read(keys::host(name))) return Error::ObjectAlreadyExists;

@@ -281,8 +281,10 @@ std::optional<std::string> take_cluster_name(std::vector<Value>& values, const R
 
 Status take_name(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   std::string why;
-  const auto valid = check_name_to_assign(name, why);
-  return valid ? set_name_property(tx, cluster_id, *valid) : valid.error();
+  const bool is_present = tx.read(keys::cluster(cluster_id)).value_or(Record{}).text(value::kName) == name;
+  const auto valid = is_present ? check_name(name, why) : check_name_to_assign(name, why);
+  if (!valid) return cause::keep(valid.error(), in_quotes(name) + " cannot be the name of a cluster: " + why + ".");
+  return set_name_property(tx, cluster_id, *valid);
 }
 
 }  // namespace

@@ -38,9 +38,10 @@ const char* unmet_form(const PropertyRule& rule, const Record& values) {
     case Form::Guid:
       return plain_guid(text) ? nullptr : "a GUID";
     case Form::NetbiosName:
+      if (first_unicode_space(text) != 0) return "a name without a non-breaking or other Unicode space";
       return same_folded(text, netbios_name(text)) ? nullptr : "a NetBIOS name of at most 15 characters, without dots";
     case Form::DnsName:
-      return check_name(text, ignored) ? nullptr : "a DNS name";
+      return check_name_to_assign(text, ignored) ? nullptr : "a DNS name";
     case Form::UncPath:
       return text.starts_with("\\\\") && text.find('\\', 3) < text.size() - 1 ? nullptr : "the UNC path of a share";
     case Form::Folder:
