@@ -81,10 +81,17 @@ std::string expanded_path(const std::string& written, const Environment& environ
   const std::string doubled(2, kSign);
   while (source == PathSource::File && !rest.empty()) {
     const auto variable = leading_variable(rest);
+    if (!variable && kSign == '$' && rest.starts_with("${")) throw RefusedPath("has a ${ without its }");
     path += variable ? value_of(*variable, "write " + doubled + " for each " + kSign) : std::string(1, rest[0]);
     rest.remove_prefix(variable ? variable->written.size() : rest.starts_with(doubled) ? 2 : 1);
   }
   return path.append(rest);
+}
+
+std::string escaped_path(const std::string& path) {
+  std::string escaped = begins_with_home(path) || begins_with_foreign_variable(path) ? "./" : "";
+  for (const char each : path) escaped.append(each == kSign ? 2 : 1, each);
+  return escaped;
 }
 
 std::string configured_path(const std::string& written, const Environment& environment) {

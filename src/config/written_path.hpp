@@ -26,6 +26,9 @@ enum class PathSource { Variable, File };
 std::string expanded_path(const std::string& written, const Environment& environment,
                           PathSource source = PathSource::Variable);
 
+// Returns how a configuration file spells a path that has no variables.
+std::string escaped_path(const std::string& path);
+
 // Expands the path in an environment variable, and makes the path absolute. Throws RefusedPath if either step fails.
 std::string configured_path(const std::string& written, const Environment& environment);
 

@@ -4,6 +4,7 @@
 #include "../files.hpp"
 #include "config/config.hpp"
 #include "config/ignored_settings.hpp"
+#include "config/written_path.hpp"
 #if defined(_WIN32)
 #include "base/windows_path.hpp"
 #else
@@ -127,6 +128,17 @@ TEST_F(AsTyped, a_leading_variable_in_another_syntax_is_refused_until_the_path_b
     EXPECT_NE(problem_.find(each + ", which this system does not expand"), std::string::npos) << each;
     EXPECT_EQ(loaded(R"({"state_dir": "./)" + each + "\"}").state_dir, place(each.c_str())) << problem_;
   }
+}
+
+TEST_F(AsTyped, an_escaped_path_means_itself) {
+  set_place("var");
+  for (const std::string& each :
+       {kVariable, kForeign, kDoubled, "a" + kVariable, std::string("~"), std::string("a${b")})
+    EXPECT_EQ(loaded(R"({"state_dir": ")" + escaped_path(each) + "\"}").state_dir, place(each.c_str())) << problem_;
+#if !defined(_WIN32)
+  loaded(R"({"state_dir": "a/${HOME/state"})");
+  EXPECT_TRUE(problem_.ends_with("has a ${ without its }")) << problem_;
+#endif
 }
 
 TEST_F(AsTyped, a_variable_can_have_an_unusual_name) {

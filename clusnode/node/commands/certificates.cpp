@@ -6,6 +6,7 @@
 #include <iostream>
 
 #include "base/text.hpp"
+#include "config/written_path.hpp"
 #include "net/http_connection.hpp"
 #include "net/tls/certificate_reader.hpp"
 #include "node/access/certificate_list.hpp"
@@ -54,7 +55,7 @@ std::string configuration_for(const Settings& settings, const Path& file) {
   std::vector<std::string> machines;
   for (const Machine& each : settings.roster.machines) machines.push_back(net::text_of({each.host, each.port}));
   return R"({"engine": "clusnode", "clusnode": {"machines": )" + nlohmann::json(machines).dump() +
-         R"(, "certificate": )" + nlohmann::json(file.filename().string()).dump() + "}}";
+         R"(, "certificate": )" + nlohmann::json(config::escaped_path(file.filename().string())).dump() + "}}";
 }
 
 void check_program_name(const std::string& name) {

@@ -4,6 +4,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "config/written_path.hpp"
 #include "node/host/secrets.hpp"
 #include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
@@ -36,7 +37,7 @@ nlohmann::json configuration_with_site(const Files& files, const Settings& setti
   configuration.erase("clusnode");
   for (const char* const users_key : {"/clusnode/nodes", "/clusnode/resources"})
     if (const nlohmann::json::json_pointer key(users_key); before.contains(key)) configuration[key] = before[key];
-  if (files.root != Files().root) configuration["clusnode"]["folder"] = files.run().string();
+  if (files.root != Files().root) configuration["clusnode"]["folder"] = config::escaped_path(files.run().string());
   if (settings.self.port != config::kDaemonPort) configuration["clusnode"]["port"] = settings.self.port;
   return configuration;
 }

@@ -17,7 +17,7 @@ internal static class TestFolder
 
     /// <summary>The full path of the running test's state folder, from CLUSAPI_STATE_DIR. Null outside a test.</summary>
     internal static string? Current => Variable("CLUSAPI_STATE_DIR") is not { } state ? null
-        : Directory.Exists(state) ? Path.GetFullPath(state) : Expanded(state);
+        : state[0] is '~' or '$' or '%' ? Expanded(state) : Directory.Exists(state) ? Path.GetFullPath(state) : null;
 
     internal static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
@@ -55,12 +55,11 @@ internal static class TestFolder
     private static Tuple<string, string?>? lastExpanded;
 
     /// <summary>
-    /// Returns the state folder for a CLUSAPI_STATE_DIR that contains a variable or tilde, as the library expands it, or null. The result
+    /// Returns the state folder for a CLUSAPI_STATE_DIR that begins with a variable or tilde, as the library expands it, or null. The result
     /// is cached, because each query creates the folder.
     /// </summary>
     private static string? Expanded(string written)
     {
-        if (written.IndexOfAny(['%', '$']) < 0 && written[0] != '~') return null;
         var known = lastExpanded;
         if (known?.Item1 != written)
         {
