@@ -278,7 +278,10 @@ class Drains(RolesLab):
         self.fault(resource="A")
         self.do("PauseClusterNodeEx", "N2", True, 0, "N3")
         self.clear()
-        self.do("OnlineClusterResource", "A")
+        self.lab.hold("A", "start")
+        self.answers(self.call("OnlineClusterResource", "A"), PENDING)
+        self.assertEqual([3, FAILED], [self.get("N2", each) for each in ("NodeDrainStatus", "DrainErrorCode")])
+        self.lab.release("A")
         self.answers(self.outcome("G"), 0)
         self.assertEqual([3, FAILED], [self.get("N2", each) for each in ("NodeDrainStatus", "DrainErrorCode")])
 

@@ -11,6 +11,7 @@
 #include "model/groups/move_outcomes.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/ground/keys.hpp"
+#include "model/groups/drain.hpp"
 #include "model/hosting/departures.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/backlog.hpp"
@@ -60,7 +61,9 @@ std::uint32_t first_drain_error(const Subject& node) {
 std::uint64_t drain_status_of(const Subject& node, Error outcome) {
   constexpr std::uint64_t kNotInitiated = 0, kCompleted = 2;
   if (outcome == Error::NodeNotPaused) return kNotInitiated;
-  return outcome == Error::IoPending ? kDrainInProgress : outcome == Error::None && first_drain_error(node) == 0 ? kCompleted : kDrainFailed;
+  // A failure is final once no group is leaving, even if the failed group is being started again.
+  if (first_drain_error(node) != 0 && !is_draining(node.tx, node.cluster_id, node_number(node))) return kDrainFailed;
+  return outcome == Error::IoPending ? kDrainInProgress : outcome == Error::None ? kCompleted : kDrainFailed;
 }
 
 std::uint64_t drain_status(const Subject& node) { return drain_status_of(node, drain_outcome(node)); }
@@ -85,7 +88,7 @@ std::uint64_t drain_target(const Subject& node) {
 std::uint64_t drain_error(const Subject& node) {
   const Error outcome = drain_outcome(node);
   if (drain_status_of(node, outcome) != kDrainFailed) return 0;
-  return outcome == Error::None ? first_drain_error(node) : to_win32(outcome);
+  return outcome == Error::None || outcome == Error::IoPending ? first_drain_error(node) : to_win32(outcome);
 }
 
 // A cluster without a name has none.
