@@ -288,6 +288,38 @@ class Life(Lab):
         self.assertEqual(0, self.api.EvictClusterNode(self.api.OpenClusterNode(self.handle, "N4")))
         self.assertEqual([["Stale"]] * 2, [self.shown(name, "membership") for name in ("N3", "N4")])
 
+    def test_a_computer_that_is_described_as_stale_joins_only_after_it_is_cleared(self):
+        self.lab.ctl("computer", "set", "N2", "--membership", "stale")
+        self.describe("N2", reset=True)
+        self.assertEqual(["Stale", "Stopped"], self.shown("N2", "membership", "service"))
+        self.assertNotEqual(0, self.create())
+        self.assertIn((100, "N2", errors.ERROR_CLUSTER_NODE_ALREADY_MEMBER), self.fatal)
+        self.assertIn("Run Clear-ClusterNode", self.explanations[0])
+        self.lab.ctl("computer", "clear", "N2")
+        self.assertEqual(0, self.create())
+
+    def test_a_file_makes_a_computer_stale_again_and_again(self):
+        file = self.lab.folder / "lab.json"
+        file.write_text('{"computers": {"N2": {"membership": "Stale"}}}')
+        self.lab.ctl("apply", str(file))
+        self.assertIn("Nothing to change", self.lab.ctl("apply", str(file)))
+        self.lab.ctl("computer", "clear", "N2")
+        self.assertIn('membership: "None" -> "Stale"', self.lab.ctl("apply", str(file)))
+        self.assertEqual(["Stale"], self.shown("N2", "membership"))
+
+    def test_only_a_free_computer_with_the_feature_can_become_stale(self):
+        self.create()
+        self.describe("M2", feature="Missing")
+        for name, membership, cause in ("N1", "Stale", "is a node"), ("M1", "Node", "only be set to Stale"), (
+                "M2", "Stale", "lacks the clustering feature"):
+            with self.assertRaisesRegex(Exception, cause):
+                self.describe(name, membership=membership, processors=7)
+            self.assertNotIn("processors", self.lab.computer(name).show())
+        file = self.lab.folder / "lab.json"
+        file.write_text('{"name": "C2", "nodes": {"M3": {}}, "computers": {"M3": {"membership": "Stale"}}}')
+        with self.assertRaisesRegex(Exception, "cannot be set for a node"):
+            self.lab.ctl("apply", str(file))
+
     def test_computers_outlive_their_cluster(self):
         self.describe(*THREE, release="2019")
         self.create()

@@ -44,7 +44,7 @@ void add_adapter_option(const Call& call, const std::string& text, Json& adapter
 
 Json description_in_options(const Call& call) {
   Json description = Json::object();
-  for (const std::string key : {"domain", "release", "feature"})
+  for (const std::string key : {"domain", "release", "feature", "membership"})
     if (call.has("--" + key)) description[key] = call.text("--" + key);
   for (const std::string& text : call.texts("--adapter")) add_adapter_option(call, text, description["adapters"]);
   if (const auto disks = call.filled_list("--disk"); !disks.empty())
@@ -177,6 +177,7 @@ std::vector<Command> computer_commands() {
       {"--domain", "DOMAIN", "DNS domain, or WORKGROUP"},
       {"--release", "RELEASE", "Windows Server " + clus::offered_releases()},
       {"--feature", "STATE", "the Failover Clustering feature: installed or missing"},
+      {"--membership", "stale", "keep a cluster's configuration, as after a killed setup, until it is cleared"},
       {"--adapter", "ADAPTER", "network adapter, such as 10.0.0.0/24,gateway=10.0.0.1 (repeatable)", true},
       {"--disk", "DISK", "signature or GUID of a visible disk, or none (repeatable or comma-separated)", true},
       {"--processors", "N", "number of logical processors (default: 4)"},

@@ -117,7 +117,7 @@ constexpr DescriptionKey kDescriptionKeys[] = {
 }  // namespace
 
 Parameters description_parameters() {
-  Parameters parameters;
+  Parameters parameters{{"membership", Parameter::Type::Text}};  // not stored with the other settings
   for (const DescriptionKey& key : kDescriptionKeys) parameters.push_back({key.name, key.type});
   return parameters;
 }

@@ -114,14 +114,23 @@ Result<Json> set_computer(const TestRequest& request) {
   if (!domain.empty() && !parse_ip(given) && !arguments.contains("domain")) arguments["domain"] = domain;
   model::Computer asked{*name};
   if (const Status valid = read_description(arguments, asked); !valid) return valid.error();
-  if (request.flag("dryRun")) return description_of(asked);
+  const bool becomes_stale = arguments.contains("membership");
+  if (becomes_stale && !same_folded(request.text("membership"), "Stale"))
+    return refuse_argument("The membership can only be set to Stale. To end a membership, clear the computer.");
+  if (becomes_stale && !asked.has_feature) return refuse_argument("A computer without the feature cannot be stale.");
+  if (request.flag("dryRun")) {
+    Json checked = description_of(asked);
+    if (becomes_stale) checked["membership"] = "Stale";
+    return checked;
+  }
   const model::Context context = request.engine().model();
   if (const Status wiped = Reinstalls ? model::reinstall_computer(context, *name) : Status(); !wiped)
     return wiped.error();
-  const Status edited = model::edit_computer(context, *name, [&](model::Computer& computer) {
+  const auto edit = [&](model::Computer& computer) {
     if (request.flag("reset")) computer = {computer.name};
     return read_description(arguments, computer);
-  });
+  };
+  const Status edited = model::edit_computer(context, *name, edit, becomes_stale);
   if (!edited || !arguments.contains("power")) return empty_reply(edited);
   return empty_reply(model::switch_computer(context, *name, !asked.is_off));
 }
@@ -372,8 +381,8 @@ Result<Json> validate_computers(const TestRequest& request) {
 ///   `described`, only for the former
 /// - computer show: the current [keys](computers.md#describe-a-computer), `service` (`Missing`, `Disabled`, `Stopped`
 ///   or `Running`), `membership` (`None`, `Node` or `Stale`), `cluster`, `simulated`, and the `description` or null
-/// - computer set: changes the given keys. With `reset`, all other keys except `power` return to their defaults. With
-///   `dryRun`, nothing changes, and the reply has the checked and normalized keys
+/// - computer set: changes the given keys. With `reset`, all other keys except `power` and `membership` return to their
+///   defaults. With `dryRun`, nothing changes, and the reply has the checked and normalized keys
 /// - computer reinstall: as in `clusctl`, with the arguments of `computer set`
 /// - computer off: as in `clusctl`. With `graceful`, `off` stops the service first
 /// - computer on: as in `clusctl`

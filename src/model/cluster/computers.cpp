@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/guid.hpp"
 #include "model/catalog/names.hpp"
 #include "model/cluster/attempt.hpp"
 #include "model/cluster/shutdown.hpp"
@@ -253,9 +254,22 @@ void write_leaving(Transaction& tx, const std::string& cluster_id, const Leaving
   tx.write(keys::host(host.name), host);
 }
 
+Status write_stale(Transaction& tx, const ComputerStatus& status, const Computer& computer) {
+  if (!status.cluster_id.empty() && !status.is_evicted)
+    return cause::keep(Error::InvalidState, "Computer " + computer.name + " is a node of cluster " +
+                                                status.cluster_name + ", so it cannot be stale. Evict it first.");
+  if (!computer.has_feature)
+    return cause::keep(Error::InvalidState,
+                       "Computer " + computer.name + " lacks the clustering feature, so it cannot be stale.");
+  const Context& context = tx.context();
+  write_leaving(tx, status.is_evicted ? status.cluster_id : make_guid(context.clock, context.random),
+                {computer, false});
+  return {};
+}
+
 }  // namespace
 
-Status edit_computer(Context context, const std::string& name, const ComputerEdit& edit) {
+Status edit_computer(Context context, const std::string& name, const ComputerEdit& edit, bool becomes_stale) {
   const auto change = [&](Transaction& tx, const ComputerStatus& status) -> Status {
     Computer wanted = status.computer;
     if (const Status edited = edit(wanted); !edited) return edited;
@@ -267,6 +281,7 @@ Status edit_computer(Context context, const std::string& name, const ComputerEdi
       return cause::keep(Error::InvalidState, "Computer " + name + " belongs to a cluster, so its " + fixed +
                                                   " cannot change. Evict or reinstall it first.");
     }
+    if (becomes_stale) return write_stale(tx, status, wanted);
     if (status.node != 0 && wanted.adapters != status.computer.adapters) tell_interfaces_of_dhcp(tx, status, wanted);
     write_computer(tx, wanted);
     if (status.node != 0 && wanted.disks != status.computer.disks) reconsider_available_storage(tx, status.cluster_id);

@@ -21,7 +21,8 @@ using ComputerEdit = std::function<Status(Computer&)>;
 
 // Changes the settings of a simulated computer through the callback `edit`, which may run several times and cannot
 // switch the power. Fails with InvalidState if the change conflicts with the computer's cluster membership.
-Status edit_computer(Context context, const std::string& name, const ComputerEdit& edit);
+// With `becomes_stale`, the computer also gets the configuration of a cluster that does not exist.
+Status edit_computer(Context context, const std::string& name, const ComputerEdit& edit, bool becomes_stale = false);
 
 // Switches a simulated computer on or off. A node loses power abruptly, and starts its cluster service at power-on.
 Status switch_computer(Context context, const std::string& name, bool on);

@@ -224,6 +224,7 @@ void fill_from_computers(Object& file) {
     const Object& computer = found->second;
     if (computer.power == "Off")
       refuse(computer.place_of("power"), "cannot be set for a node; set the node's \"state\"");
+    if (!computer.membership.empty()) refuse(computer.place_of("membership"), "cannot be set for a node");
     if (computer.feature == "Missing")
       refuse(computer.place, "node " + node.name + " needs the Failover Clustering feature");
     if (const auto* release = clus::find_release(computer.release); release && release != release_of_node(node))
@@ -253,6 +254,7 @@ std::vector<Change> changes_to_computers(const Object& file) {
     }
     Json present = found->second.at("description");
     if (nodes.contains(found->first)) present.erase("power");
+    if (wanted.contains("membership")) present["membership"] = found->second.at("membership");
     compare_computer(computer.name, wanted, present, changes);
   }
   for (const AccountChange& each : changes_to_accounts(session, file)) changes.push_back(each.shown);

@@ -114,7 +114,7 @@ struct Object {
   Objects nodes{}, interfaces{}, networks{}, types{}, groups{}, resources{}, volumes{}, sets{}, rules{};
 
   // The remaining members describe simulated computers, their adapters and computer accounts (see computers.hpp).
-  std::string release{}, feature{}, power{}, gateway{};
+  std::string release{}, feature{}, membership{}, power{}, gateway{};
   bool dhcp = false;
   std::uint32_t processors = 0, memory_mb = 0;
   Names disks{}, accounts{}, prestaged_accounts{}, features{};

@@ -150,6 +150,7 @@ constexpr Syntax kDriveSyntax{"a letter from D to Z", "^[D-Zd-z]:?$", [](const s
                               }};
 
 Names feature_states() { return {"Installed", "Missing"}; }
+Names membership_states() { return {"Stale"}; }
 Names power_states() { return {"On", "Off"}; }
 Names right_states() { return {"Allowed", "Denied"}; }
 Names release_names() {
@@ -164,6 +165,7 @@ constexpr Syntax choice_of(const char* expected) {
   return {expected, nullptr, [](const std::string& text) { return one_of(Choices(), text); }, Choices};
 }
 constexpr Syntax kFeatureSyntax = choice_of<feature_states>("Installed or Missing");
+constexpr Syntax kMembershipSyntax = choice_of<membership_states>("Stale");
 constexpr Syntax kPowerSyntax = choice_of<power_states>("On or Off");
 constexpr Syntax kRightSyntax = choice_of<right_states>("Allowed or Denied");
 constexpr Syntax kReleaseSyntax = choice_of<release_names>("a Windows Server release such as 2022");
@@ -256,6 +258,11 @@ constexpr Field kComputerFields[] = {
     {"domain", &Object::domain, "Its DNS domain, or WORKGROUP. Default: that of its cluster.", {}, &kDomainSyntax},
     {"release", &Object::release, "Its Windows Server release.", {}, &kReleaseSyntax},
     {"feature", &Object::feature, "The Failover Clustering feature. Default: Installed.", {}, &kFeatureSyntax},
+    {"membership",
+     &Object::membership,
+     "Stale keeps the configuration of a cluster, as after a killed setup, until Clear-ClusterNode. Not for a node.",
+     {},
+     &kMembershipSyntax},
     {"power", &Object::power, "Only for a computer that is not a node. Default: On.", {}, &kPowerSyntax},
     {"adapters", &Object::adapters, "Its network adapters by name. Default: like the other nodes.", Sort::Adapter},
     {"disks", &Object::disks, "Signatures or GUIDs of the disks that it sees. Default: the configured disks."},
