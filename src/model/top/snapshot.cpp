@@ -5,6 +5,8 @@
 
 #include "base/crc32.hpp"
 #include "base/text.hpp"
+#include "model/catalog/dependency.hpp"
+#include "model/ground/indexes.hpp"
 #include "model/ground/look.hpp"
 #include "model/state/computers/volume_paths.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -74,20 +76,34 @@ class SnapshotReader {
   void read_registry(const char* part, bool has_keys) {
     const std::string prefix = keys::all_of_cluster(id_) + part;
     for (const auto& [key, record] : tx_.list(prefix)) {
-      std::string path = with_names(key.substr(prefix.size()));
+      // Name a value alike whether or not it has a row of its own, which depends on the order of the writes.
+      const std::size_t end = has_keys ? key.size() : key.rfind('\x01');
+      std::string path = with_names(key.substr(prefix.size(), end - prefix.size()));
       std::replace(path.begin(), path.end(), '\x01', '\\');
+      if (path.starts_with('\\')) path.erase(0, 1);
       if (has_keys) facts_.push_back({Kind::Hash, "registry key " + path, "0"});
       for (const Value& each : record.values)
-        facts_.push_back({Kind::Hash, "registry value " + path + (has_keys ? '\\' + with_names(each.name) : ""),
-                          hash_of(record, each)});
+        facts_.push_back({Kind::Hash, "registry value " + path + '\\' + with_names(each.name),
+                          hash_of(record, each, same_folded(path, kResourceDependencies))});
     }
   }
 
-  std::string hash_of(const Record& record, const Value& value) const {
+  std::string hash_of(const Record& record, const Value& value, bool is_dependency) const {
     std::string data = value.type == ValueType::Text ? record.text(value.name) : value.data;
+    if (auto dependency = is_dependency ? parse_dependency(data) : std::nullopt) {
+      for (auto& alternatives : *dependency) {
+        for (std::string& id : alternatives) id = with_names(id);
+        std::ranges::sort(alternatives);
+      }
+      std::ranges::sort(*dependency);  // the order of the terms only tells when they were added
+      data = format_dependency(*dependency);
+    }
     if (value.type == ValueType::TextList) {
       data.clear();
-      for (const std::string& text : record.list(value.name)) data += text + '\0';
+      std::vector<std::string> texts = record.list(value.name);
+      if (value.name == "Contains")  // the order of a group's resources only tells when they were created
+        std::ranges::sort(texts, {}, [&](const std::string& id) { return with_names(id); });
+      for (const std::string& text : texts) data += text + '\0';
     }
     return std::to_string(crc_32(with_names(data)));
   }
