@@ -1,5 +1,6 @@
 #pragma once
 // The operating system services behind `clusctl run`: signals, a temporary state folder, and child processes.
+#include <chrono>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -47,7 +48,12 @@ class OwnStateFolder {
   // signals to the command, and confines it if Confinement::apply_to() has changed `variables`. Preload::On requires a
   // live ChildEnvironment.
   int run(std::vector<std::string> command, const Variables& variables, Preload preload,
-          const std::function<bool()>& goes_on = {}) const;
+          const std::function<bool()>& goes_on = {}, std::chrono::milliseconds poll = kUsualPoll) const;
+  static constexpr std::chrono::milliseconds kUsualPoll{50};
+
+  // Kills the last command and its descendants, and waits until they have exited. `goes_on` may call this. On Linux, a
+  // descendant that has lost its parent is recognized by `mark`, a NAME=VALUE that only the command was given.
+  void kill_command_tree(const std::string& mark) const;
 
   // Runs another clusctl process without input, and writes all its output to the file `output`. Returns its exit
   // status. Thread-safe.

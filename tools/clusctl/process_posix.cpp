@@ -95,7 +95,7 @@ bool end_users(const std::string& folder) {
 }  // namespace
 
 struct OwnStateFolder::Keeper {
-  pid_t process = 0;
+  pid_t process = 0, command = 0;
   int pipe_end = -1;
   std::string folder;
   Ending ending = Ending::NotStarted;
@@ -182,8 +182,12 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const Variab
   return WIFSIGNALED(status) ? kSignalBase + WTERMSIG(status) : WEXITSTATUS(status);
 }
 
+void OwnStateFolder::kill_command_tree(const std::string& mark) const {
+  clus::launch::kill_tree(keeper_->command, '\0' + mark + '\0');
+}
+
 int OwnStateFolder::run(std::vector<std::string> command, const Variables& variables, Preload preload,
-                        const std::function<bool()>& goes_on) const {
+                        const std::function<bool()>& goes_on, std::chrono::milliseconds poll) const {
   const std::string program = clus::fold_case(command[0]);
   const auto has_extension = [&](const char* extension) { return program.ends_with(clus::fold_case(extension)); };
   // Under WSL, start a Windows program through sh, whose preloaded exec hook keeps it from shutting down the host.
@@ -200,6 +204,7 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
   const auto [child, why] = sandbox::spawn_with_host_name(command, variables, options);
   keeper_->ending = child == 0 ? Ending::NotStarted : Ending::ByItself;
   keeper_->has_ended_by_signal = false;
+  keeper_->command = child;
   if (child == 0) {
     if (why.step == kConfining)
       throw Failure{kFailed, CONFINEMENT_CAUSE + std::string(std::strerror(why.code)), CONFINEMENT_REMEDY};
@@ -214,14 +219,15 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
   sigaddset(&set, SIGCHLD);
   for (int status = 0;;) {
     if (waitpid(child, &status, WNOHANG) == child) {
+      keeper_->command = 0;  // the system may now reuse the ID
       if (held_signal()) keeper_->ending = Ending::Interrupted;
       keeper_->has_ended_by_signal = WIFSIGNALED(status);
       return WIFSIGNALED(status) ? kSignalBase + WTERMSIG(status) : WEXITSTATUS(status);
     }
     siginfo_t signal{};
-    const timespec poll{0, 50'000'000};
+    const timespec pause{0, static_cast<long>(std::chrono::nanoseconds(poll).count())};
     if (goes_on && !goes_on()) kill(child, SIGKILL);
-    if (sigtimedwait(&set, &signal, goes_on ? &poll : nullptr) <= 0 || signal.si_signo == SIGCHLD) continue;
+    if (sigtimedwait(&set, &signal, goes_on ? &pause : nullptr) <= 0 || signal.si_signo == SIGCHLD) continue;
     if (signal.si_signo != SIGUSR1 && signal.si_signo != SIGUSR2) keeper_->ending = Ending::Interrupted;
     // Detect a signal from the terminal, which the command has received too and must not get twice. In a sandbox, such
     // a signal comes from the outer clusctl, which sends it to the whole process group.

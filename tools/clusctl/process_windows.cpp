@@ -93,6 +93,22 @@ struct OwnStateFolder::Keeper {
   HANDLE job = nullptr, inner_job = nullptr;
   bool has_started = false, stays = false;
 
+  void create_jobs() {
+    job = create_job(JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE);
+    inner_job = create_job(JOB_OBJECT_LIMIT_BREAKAWAY_OK);
+  }
+
+  void close_jobs() const {
+    CloseHandle(job);
+    CloseHandle(inner_job);
+  }
+
+  bool has_processes() const {
+    JOBOBJECT_BASIC_ACCOUNTING_INFORMATION counts{};
+    QueryInformationJobObject(job, JobObjectBasicAccountingInformation, &counts, sizeof counts, nullptr);
+    return counts.ActiveProcesses != 0;
+  }
+
   void adopt(HANDLE process, const std::string& name) const {
     if (!process) return;  // Wine returns no handle when it starts a Linux program
     if (AssignProcessToJobObject(job, process)) {
@@ -112,13 +128,11 @@ OwnStateFolder::OwnStateFolder(Clusters clusters) : keeper_(std::make_unique<Kee
   keeper_->folder = std::wstring(temporary) + L"clusctl-run-" + std::to_wstring(GetCurrentProcessId()) + L"-" +
                     std::to_wstring(std::chrono::system_clock::now().time_since_epoch().count());
   if (clusters == Clusters::Own) SetEnvironmentVariableW(kVariable, keeper_->folder.c_str());
-  keeper_->job = create_job(JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE);
-  keeper_->inner_job = create_job(JOB_OBJECT_LIMIT_BREAKAWAY_OK);
+  keeper_->create_jobs();
 }
 
 OwnStateFolder::~OwnStateFolder() {
-  CloseHandle(keeper_->job);
-  CloseHandle(keeper_->inner_job);
+  keeper_->close_jobs();
   if (!keeper_->stays) delete_folder(keeper_->folder);
 }
 
@@ -179,8 +193,17 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const Variab
   return static_cast<int>(status);
 }
 
+void OwnStateFolder::kill_command_tree(const std::string& /*mark*/) const {
+  constexpr int kMostPolls = 5'000;
+  TerminateJobObject(keeper_->job, ERROR_PROCESS_ABORTED);
+  for (int polls = 0; polls < kMostPolls && keeper_->has_processes(); ++polls)
+    std::this_thread::sleep_for(std::chrono::milliseconds(2));
+  keeper_->close_jobs();  // a job that is being terminated may refuse the next command
+  keeper_->create_jobs();
+}
+
 int OwnStateFolder::run(std::vector<std::string> command, const Variables& variables, Preload preload,
-                        const std::function<bool()>& goes_on) const {
+                        const std::function<bool()>& goes_on, std::chrono::milliseconds poll) const {
   // Suppress the crash dialog, which would block the child until someone clicks. The child inherits this error mode.
   if (goes_on) SetErrorMode(SEM_NOGPFAULTERRORBOX);
   Launch launch = prepare_launch(command, variables);
@@ -205,8 +228,7 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
   print_warnings(report);
   ResumeThread(started.hThread);
   CloseHandle(started.hThread);
-  constexpr DWORD kPollMs = 50;
-  while (WaitForSingleObject(started.hProcess, kPollMs) == WAIT_TIMEOUT) {
+  while (WaitForSingleObject(started.hProcess, static_cast<DWORD>(poll.count())) == WAIT_TIMEOUT) {
     print_warnings(report);
     if (goes_on && !goes_on()) TerminateProcess(started.hProcess, ERROR_TIMEOUT);
   }
