@@ -278,7 +278,7 @@ typedef struct _CLUSAPI_REASON_HANDLER {
  *                     ClusterSetupPhaseReport, a warning before a phase ends as Fatal, it is a sentence that explains.
  *   dwStatus          Win32 code, ERROR_SUCCESS where nothing is wrong.
  * Runs on the thread that made the call, one report at a time, and never after the call has returned. No lock is held:
- * it may call this API, and sees what has been committed so far. The result is ignored. A C++ exception that leaves
+ * it may call this API, and sees what has been committed so far. FALSE only gets an advisory. A C++ exception that leaves
  * it ends the call as a failure with ERROR_INTERNAL_ERROR, after clean-up. pthread_exit, or a pthread_cancel that takes
  * effect in it, ends the program (Linux): the thread has a call to finish.
  * Source: Microsoft Learn, "PCLUSTER_SETUP_PROGRESS_CALLBACK". Silent there: thread, result, order. */
