@@ -4,11 +4,13 @@
 //
 // The library reports in the journal, a JSON Lines file in the state folder. Each line has one of these members:
 //   function          a record of the trace, with `object`, `control_code`, the possible `disturbances` and, for a
-//                     buffer that can grow, `capacity` and `size`. Only in a run without a disturbance
+//                     buffer that can grow, `capacity` and `size`. With the `phases` that a setup call has started.
+//                     Only in a run without a disturbance
 //   truncated         a process has made more than kMostLearnedCalls calls
 //   disturbed         the chosen call was reached; false if it could not be disturbed. With the state `folder`,
 //                     the `cluster`, the `nodes` that it has failed, its `faults`, and whether the program is `cut_off`
 //                     After a reboot that fails, `stays_away` is true
+//                     At the place of a kill, `awaits_kill` is true, and the thread sleeps until clusctl kills it
 //   action            "shutdown" or "stop" (of its cluster service) for a computer, "offline" or "create" for a role.
 //                     With the `object` and the `call`. For a node, with whether it was `up`, the `roles` that it ran,
 //                     the `unready` and the `leaving` other nodes, and whether the cluster `loses_quorum`
@@ -47,6 +49,12 @@ inline constexpr std::string_view kLostReply = "lost-reply", kConnectionLost = "
                                   kNameMissing = "name-missing", kAddressMissing = "address-missing",
                                   kBootFails = "boot-fails", kServiceFails = "service-fails", kPathLost = "path-lost";
 inline constexpr std::string_view kRebootAccidents[] = {kBootFails, kServiceFails, kPathLost};
+// The disturbances of --rerun: before a call, after it, and when it starts the setup phase that follows the prefix.
+inline constexpr std::string_view kKillBefore = "kill-before", kKillAfter = "kill-after", kKillInPrefix = "kill-in-";
+
+inline bool is_kill(std::string_view name) {
+  return name == kKillBefore || name == kKillAfter || name.starts_with(kKillInPrefix);
+}
 
 // A failure to inject, and the API call at which to inject it. The text form is FUNCTION:NUMBER:NAME[:OBJECT].
 struct Disturbance {

@@ -1,8 +1,11 @@
 #include "api/cluster/progress.hpp"
 
 #include "api/edge/process.hpp"
+#include "api/trace/explored_process.hpp"
+#include "api/trace/watch.hpp"
 #include "base/callback.hpp"
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/text.hpp"
 
 namespace clus::api {
@@ -44,8 +47,13 @@ void report_to(PCLUSTER_SETUP_PROGRESS_CALLBACK callback, PVOID argument, const 
 }  // namespace
 
 setup::Progress progress_to(PCLUSTER_SETUP_PROGRESS_CALLBACK callback, PVOID argument) {
-  if (!callback) return {};
-  return [callback, argument](const setup::ProgressLine& line) { report_to(callback, argument, line); };
+  trace::ExploredProcess* const explored = trace::explored_process();
+  auto watcher = explored ? explored->take_phase_watcher() : nullptr;
+  if (!callback && !watcher) return {};
+  return [callback, argument, watcher = std::move(watcher)](const setup::ProgressLine& line) {
+    if (watcher && line.mark == Mark::Start) watcher(phase_name(line.phase));
+    if (callback) report_to(callback, argument, line);
+  };
 }
 
 }  // namespace clus::api

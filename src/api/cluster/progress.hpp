@@ -5,7 +5,8 @@
 
 namespace clus::api {
 
-// Nothing for no callback. Its result is ignored, as nothing documents what it would mean.
+// Returns the receiver of a setup call's reports. Empty if neither a callback nor `clusctl explore` wants the reports.
+// A callback that returns FALSE only gets an advisory, because nothing documents what that result means.
 setup::Progress progress_to(PCLUSTER_SETUP_PROGRESS_CALLBACK callback, PVOID argument);
 
 }  // namespace clus::api

@@ -348,6 +348,11 @@ bool looks_like_id(std::string_view name) {
   return name.size() >= 36 && name.find_first_not_of("0123456789abcdefABCDEF-{}") == std::string_view::npos;
 }
 
+bool is_same_folder(const std::string& one, const std::string& other) {
+  std::error_code unknown;  // equivalent() is needed because Wine and a Linux clusctl spell one path differently
+  return one == other || equivalent(native_path(one), native_path(other), unknown);
+}
+
 }  // namespace
 
 PlannedCall::PlannedCall(std::string_view its_prototype, std::span<const Word> its_words, const Json& arguments)
@@ -413,6 +418,13 @@ std::vector<std::string> disturbances_of(const PlannedCall& call) {
   return names;
 }
 
+bool can_be_killed_at(const PlannedCall& call, const std::string& state_folder) {
+  const cause::Interlude interlude;
+  const auto engine = process().engine();
+  return call.changes_cluster && engine && (*engine)->config().engine == config::Engine::Embedded &&
+         is_same_folder((*engine)->config().state_dir, state_folder);
+}
+
 std::optional<Interference> disturb(const PlannedCall& call, const std::string& name, const std::string& state_folder,
                                     Json& record) {
   constexpr std::uint32_t kGrowth = 16;
@@ -421,9 +433,7 @@ std::optional<Interference> disturb(const PlannedCall& call, const std::string& 
   if (!engine || !contains(disturbances_of(call), name)) return std::nullopt;
   const auto& config = (*engine)->config();
   if (config.engine != config::Engine::Embedded) return std::nullopt;
-  std::error_code unknown;  // equivalent() is needed because Wine and a Linux clusctl spell one path differently
-  const bool is_of_run =
-      config.state_dir == state_folder || equivalent(native_path(config.state_dir), native_path(state_folder), unknown);
+  const bool is_of_run = is_same_folder(config.state_dir, state_folder);
   if (!is_of_run && !file_exists(config.state_dir + kFixtureMark)) return std::nullopt;
   for (const std::uint32_t error : errors_of(call.prototype.name))
     if (name == name_of_error(error)) return Interference{error};

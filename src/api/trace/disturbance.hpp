@@ -43,6 +43,10 @@ void allow_disturbances(const std::string& state_folder);
 // Returns the names of the failures, such as "node-down", that `clusctl explore` can inject at this API call.
 std::vector<std::string> disturbances_of(const PlannedCall& call);
 
+// Returns whether --rerun may kill the program at this call: the call must change a cluster in `state_folder`. A test
+// fixture's cluster does not qualify, because the second run would get a new one.
+bool can_be_killed_at(const PlannedCall& call, const std::string& state_folder);
+
 // How an injected failure changes the result of an API call.
 struct Interference {
   std::uint32_t error = 0;  // the error to return; 0 leaves the call unchanged

@@ -5,6 +5,7 @@
 #include "api/trace/call_log.hpp"
 #include "api/trace/injected_result.hpp"
 #include "base/cause.hpp"
+#include "base/contains.hpp"
 #include "base/log_system.hpp"
 #include "base/sleep.hpp"
 
@@ -46,14 +47,8 @@ ExploredCall::ExploredCall(ExploredProcess& explored, std::string_view prototype
   const config::ExplorationSetting& setting = explored.setting;
   if (const auto& chosen = setting.chosen) {
     if (chosen->name == config::kNodeRestarts) run_on_local_node();
-    if (chosen->function == seen_.function && chosen->object == seen_.object && count_call(setting) == chosen->number) {
-      Json record{{"disturbed", false}, {"place", place()}};
-      const auto interference = disturb(call_, chosen->name, setting.folder, record);
-      record["disturbed"] = interference.has_value();
-      explored.write(record);
-      explored.note_disturbance(seen_);
-      if (interference) interference_ = *interference;
-    }
+    if (chosen->function == seen_.function && chosen->object == seen_.object && count_call(setting) == chosen->number)
+      inject(chosen->name);
     if (chosen->name == config::kConnectionLost && file_exists(setting.folder + config::kOutageFile) &&
         needs_connection(call_))
       interference_ = {RPC_S_SERVER_UNAVAILABLE};
@@ -61,6 +56,37 @@ ExploredCall::ExploredCall(ExploredProcess& explored, std::string_view prototype
   if (call_.changes_cluster) action_ = action_of(call_, arguments);
   if (!action_.is_null()) action_.update({{"call", seen_.function}, {"place", place()}});
   explored.note_entry(seen_);
+  if (!setting.chosen || kill_.starts_with(config::kKillInPrefix))
+    explored.set_phase_watcher([this](std::string_view phase) { note_phase(phase); });
+}
+
+ExploredCall::~ExploredCall() { explored_.take_phase_watcher(); }
+
+void ExploredCall::inject(const std::string& name) {
+  if (config::is_kill(name)) {
+    if (can_be_killed_at(call_, explored_.setting.folder)) kill_ = name;
+    return await_kill_if(config::kKillBefore);
+  }
+  Json record{{"disturbed", false}, {"place", place()}};
+  const auto interference = disturb(call_, name, explored_.setting.folder, record);
+  record["disturbed"] = interference.has_value();
+  explored_.write(record);
+  explored_.note_disturbance(seen_);
+  if (interference) interference_ = *interference;
+}
+
+void ExploredCall::note_phase(std::string_view phase) {
+  await_kill_if(std::string(config::kKillInPrefix).append(phase));
+  if (!contains(phases_, phase)) phases_.emplace_back(phase);
+}
+
+// Stops this thread forever if `moment` is the chosen kill. A process that killed itself would let its parent go on, so
+// clusctl kills all processes of the command together.
+void ExploredCall::await_kill_if(std::string_view moment) const {
+  constexpr int kPause_us = 1'000'000;
+  if (moment != kill_) return;
+  explored_.write({{"disturbed", true}, {"awaits_kill", true}, {"place", place()}});
+  for (;;) sleep_us(kPause_us);
 }
 
 // If this call opens the local cluster, makes the thread connect as one of the nodes. On Windows, such a caller always
@@ -114,6 +140,7 @@ Word ExploredCall::deliver(Word result, Watch& watch) noexcept {
 }
 
 void ExploredCall::end(Json record) const {
+  await_kill_if(config::kKillAfter);
   const std::uint32_t error = record.contains("error") ? record.at("error").at("value").get<std::uint32_t>() : 0;
   check_handles(record, error);
   explored_.note_result(seen_, error);
@@ -124,6 +151,7 @@ void ExploredCall::end(Json record) const {
   record["object"] = call_.object;
   record["control_code"] = call_.control_code;
   record["disturbances"] = disturbances_of(call_);
+  if (!phases_.empty()) record["phases"] = phases_;
   const bool returns_size = error == ERROR_SUCCESS || error == ERROR_MORE_DATA;
   if (call_.buffer && returns_size) {
     record["capacity"] = call_.buffer->capacity;

@@ -17,6 +17,9 @@ class ExploredCall {
   // `words` must outlive this object.
   ExploredCall(ExploredProcess& explored, std::string_view prototype, std::span<const Word> words,
                const Json& arguments);
+  ~ExploredCall();
+  ExploredCall(const ExploredCall&) = delete;
+  ExploredCall& operator=(const ExploredCall&) = delete;
 
   // Returns the injected error result to use instead of running the API call. Sets the last error, unless the function
   // returns its error code. Returns nothing if the call must run.
@@ -31,6 +34,9 @@ class ExploredCall {
   const Json& place() const { return seen_.place; }
 
  private:
+  void inject(const std::string& name);
+  void note_phase(std::string_view phase);
+  void await_kill_if(std::string_view moment) const;
   void run_on_local_node();
   void check_handles(const Json& record, std::uint32_t error) const;
   Word fail() const noexcept;
@@ -41,6 +47,8 @@ class ExploredCall {
   const ExploredProcess::Call seen_;
   Interference interference_;
   Json action_;
+  std::string kill_;                        // the kill that is chosen for this call, such as "kill-after"; else empty
+  std::vector<std::string> phases_;         // the setup phases that this call has started
   std::shared_ptr<engine::Engine> engine_;  // keeps the engine alive for `role_`
   std::optional<engine::PlayedComputers::Role> role_;
 };

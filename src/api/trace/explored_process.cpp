@@ -63,6 +63,16 @@ void ExploredProcess::set_operation(std::string operation) {
   threads_[thread_id()].operation = std::move(operation);
 }
 
+void ExploredProcess::set_phase_watcher(PhaseWatcher watcher) {
+  const std::lock_guard lock(mutex_);
+  threads_[thread_id()].phase_watcher = std::move(watcher);
+}
+
+ExploredProcess::PhaseWatcher ExploredProcess::take_phase_watcher() {
+  const std::lock_guard lock(mutex_);
+  return std::exchange(threads_[thread_id()].phase_watcher, nullptr);
+}
+
 Json ExploredProcess::place() {
   std::unique_lock lock(mutex_);
   Json found = threads_[thread_id()].place;

@@ -2,6 +2,7 @@
 // The state that a process under `clusctl explore` keeps between API calls, and reports to the run's journal.
 // Threads: any. The Trace in watch.cpp owns the object; the child of a fork gets its own.
 #include <chrono>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -43,6 +44,12 @@ class ExploredProcess {
   // Names the high-level request, such as a WMI query, that this thread's next API calls serve. Empty clears it.
   void set_operation(std::string operation);
 
+  // Hands a function from this thread's ExploredCall to the setup call that it wraps. The setup call passes the function
+  // the name of each phase that starts.
+  using PhaseWatcher = std::function<void(std::string_view phase)>;
+  void set_phase_watcher(PhaseWatcher watcher);
+  PhaseWatcher take_phase_watcher();
+
   void note_entry(const Call& call);
   void note_disturbance(const Call& call);
   void note_result(const Call& call, std::uint32_t error);
@@ -54,6 +61,7 @@ class ExploredProcess {
   struct Thread {
     Json place;
     std::string operation;
+    PhaseWatcher phase_watcher;
     Time returned_at;
     std::set<std::string> failed_since_pause;
   };
