@@ -10,15 +10,15 @@ add_executable(clusctl
   scenario_warnings.cpp session.cpp show_actions.cpp states.cpp stored_faults.cpp
   error_file.cpp progress.cpp suggest.cpp text.cpp wait.cpp
   health.cpp history.cpp role.cpp run_as.cpp run_report.cpp task_options.cpp validate.cpp value_text.cpp wait_actions.cpp)
-target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore/plan.cpp explore/report.cpp
+target_sources(clusctl PRIVATE explore/commands.cpp explore/explorer.cpp explore/report.cpp
   explore/crashes.cpp explore/journal.cpp explore/outage.cpp explore/places.cpp explore/runs.cpp
   explore/service.cpp explore/streams.cpp explore/trial_run.cpp sandbox/options.cpp time_commands.cpp)
 target_include_directories(clusctl PRIVATE .)
 # The pure parts of explore, which have unit tests.
 add_library(clusctl_verdicts STATIC explore/causes.cpp explore/comparison.cpp explore/conduct.cpp explore/mingw_symbols.cpp
-  explore/output_change.cpp explore/output_values.cpp explore/trial.cpp explore/wording.cpp)
+  explore/output_change.cpp explore/output_values.cpp explore/plan.cpp explore/trial.cpp explore/wording.cpp)
 target_include_directories(clusctl_verdicts PUBLIC .)
-target_link_libraries(clusctl_verdicts PUBLIC clus_config deps::json PRIVATE clus_options)
+target_link_libraries(clusctl_verdicts PUBLIC clus_config deps::json PRIVATE clus_options clus_public)
 target_compile_options(clusctl_verdicts PRIVATE ${clus_warnings})
 target_link_libraries(clusctl PRIVATE clusctl_verdicts)
 target_link_libraries(clusctl PRIVATE tools_views clus_tasks clus_config clus_faults clus_launch clus_options deps::cli deps::json

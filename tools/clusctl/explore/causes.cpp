@@ -9,7 +9,7 @@ struct Sighting {
   const Finding* finding;
   const Trial* trial;
 
-  bool is_precise() const { return fails_one_call(name_of_disturbance(*trial)); }
+  bool is_precise() const { return !is_rerun(trial->disturbance) && fails_one_call(name_of_disturbance(*trial)); }
   bool is_misuse() const { return finding->kind == "invalid-handle" || finding->kind == "use-after-close"; }
   auto rank() const {
     return std::tuple(finding->is_doubtful, trial->disturbance != kUndisturbed, !is_precise(), trial,

@@ -27,13 +27,18 @@ void check_usage(const Call& call) {
   if (clus::contains(call.texts("--failure-text"), "")) refuse("--failure-text must not be empty");
   if (call.has("--workload") && !call.has("--check"))
     refuse("--workload needs a --check that the service has handled it");
+  if (call.has("--rerun") && call.has("--workload")) refuse("--rerun cannot be combined with --workload");
 #if defined(_WIN32)
   if ((call.text("--check") + '&' + call.text("--workload")).find('\n') != std::string::npos)
     refuse("cmd.exe runs only one line of --check or --workload; join the commands with &&, or use a batch file");
 #endif
   if (!call.has("--only")) return;
-  if (call.text("--only") != kUndisturbed && !clus::config::Disturbance::from_text(call.text("--only")))
+  const std::string only = call.text("--only");
+  if (only != kUndisturbed && only != kTwice && !clus::config::Disturbance::from_text(only))
     refuse("--only takes none or FUNCTION:NUMBER:DISTURBANCE[:OBJECT], such as OpenClusterGroup:1:deleted:Web");
+  if (only != kUndisturbed && is_rerun(only) != call.has("--rerun"))
+    refuse(is_rerun(only) ? "--only " + only + " needs --rerun"
+                          : "the disturbances of --rerun are kill-before, kill-in-PHASE, kill-after and twice");
   if (call.has("--junit") || call.has("--budget") || call.has("--jobs"))
     refuse("--only cannot be combined with --junit, --budget or --jobs");
 }
@@ -71,12 +76,18 @@ int explore_one(const Call& call) {
   return has_happened ? kDone : kTimeUp;
 }
 
-void require_disturbances(const Exploration& exploration) {
+void require_disturbances(const Call& call, const Exploration& exploration) {
   const std::vector<Trial>& trials = exploration.trials;
+  const std::string no_calls =
+      call.has("--rerun") ? "None of its calls changes a cluster." : "None of its calls reaches a cluster.";
   if (trials.size() == 1)
     throw Failure{kFailed, "No disturbance was tried, so the command has not been explored.",
-                  exploration.left_out.empty() ? "None of its calls reaches a cluster." : "Raise --budget."};
-  if (std::none_of(trials.begin() + 1, trials.end(), [](const Trial& each) { return each.disturbed; }))
+                  exploration.left_out.empty() ? no_calls : "Raise --budget."};
+  // A second run of a finished command applies to any program, and so does not show that the kills reach this one.
+  const auto counts = [&](const Trial& each) {
+    return each.disturbed && (each.disturbance != kTwice || trials.size() == 2);
+  };
+  if (std::ranges::none_of(trials, counts))
     throw Failure{kFailed, "No disturbance was applicable, so the command has not been explored.",
                   "It must use the clusters of the run, and make the same calls each time."};
 }
@@ -103,7 +114,7 @@ int explore_command(const Call& call) {
     else
       print_report(exploration);
     const bool has_failed = count_findings(exploration) != 0 || !exploration.error.empty();
-    if (!has_failed) require_disturbances(exploration);
+    if (!has_failed) require_disturbances(call, exploration);
     write_junit(exploration);
     return has_failed ? kFailed : kDone;
   } catch (const Failure& failed) {
@@ -125,7 +136,8 @@ void add_command(std::vector<Command>& all) {
       option.text = "when to keep a state folder: failed (default with --only), always or never";
   command.options.insert(
       command.options.end(),
-      {{"--check", "LINE", "shell command that must succeed after each run; it gets CLUSCTL_EXIT_STATUS"},
+      {{"--rerun", {}, "instead of injecting errors, kill COMMAND at each change, and run it again"},
+       {"--check", "LINE", "shell command that must succeed after each run; it gets CLUSCTL_EXIT_STATUS"},
        {"--workload", "LINE", "COMMAND is a service: shell command that gives it work; it gets CLUSCTL_ROUND"},
        {"--suppress", "ID", "ignore the finding with this id, or with an id that has further parts", true},
        {"--failure-text", "TEXT", "COMMAND reports a failure by printing TEXT; no other output counts as a report",
@@ -145,7 +157,7 @@ void add_command(std::vector<Command>& all) {
         false,
         {},
         1},
-       {"--budget", "MS", "after MS milliseconds, only repeat each finding once"},
+       {"--budget", "MS", "after MS milliseconds, only repeat each finding once; changes are tried first"},
        {"--jobs", "N", "number of parallel runs (default: number of cores)", false, {}, 1},
        {"--junit", "FILE", "also write the results as JUnit XML"},
        {"--json", {}, "print JSON"},
@@ -160,6 +172,10 @@ void add_command(std::vector<Command>& all) {
       "service that does not recover, or a failure of --check. "
       "Each comes with its place in the program and a command that reproduces it. Doubtful results are listed "
       "separately, and are not findings.\n"
+      "With --rerun, kills COMMAND and its children before and after each call that changes the cluster, and at each "
+      "phase that a setup call reports. It then runs COMMAND again on what is left. It also runs a finished COMMAND "
+      "again, which is --only twice. A finding is a second run that fails, hangs, crashes, fails --check, or leaves "
+      "another cluster than an undisturbed run. IDs, times and the owners of groups are not compared.\n"
       "Harm that COMMAND does without a disturbance is doubtful, because it may be intended: taking a running role "
       "offline, or taking a node down under a running role, while another node is not ready, or at the cost of the "
       "quorum. Reboots can only overlap if they take time, so not with --instant.\n"

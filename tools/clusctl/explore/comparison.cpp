@@ -16,7 +16,7 @@ constexpr char kLostAlarm[] = "the command loses its alarm after an error",
                kWrongOutput[] = "the command hides an error, and succeeds with a different result";
 
 // The effect of an injected fault on the cluster, which decides what can still be compared with a fault-free run.
-enum class Impact { None, FailsSetup, FailsStart, FailsDrain, FailsReboot, ChangesStates, ChangesSettings };
+enum class Impact { None, FailsSetup, FailsStart, FailsDrain, FailsReboot, ChangesStates, ChangesSettings, Rerun };
 
 Impact impact_of(const std::string& name) {
   using namespace clus::config;
@@ -31,6 +31,14 @@ Impact impact_of(const std::string& name) {
 // Returns whether the injected fault `name` also occurs on a healthy Windows cluster, so programs should cope with it.
 bool is_routine(const std::string& name) {
   return name == clus::config::kPending || name == clus::config::kBufferGrows || name == clus::config::kDeleted;
+}
+
+// Returns whether the call is a step of a cmdlet or WMI method that creates a cluster or adds a node. Those also add
+// objects, such as sites, that on Windows the cluster service adds by itself, so no script would complete them.
+bool is_in_setup_command(const CallSite& site) {
+  constexpr std::string_view kCommands[] = {"New-Cluster", "Add-ClusterNode", "MSCluster_Cluster.CreateCluster",
+                                            "MSCluster_Cluster.CreateClusterEx", "MSCluster_Cluster.AddNode"};
+  return std::ranges::count(kCommands, called_name(site)) != 0;
 }
 
 bool prints_any_of(const Observation& run, const Lines& texts) {
@@ -61,6 +69,17 @@ bool has_replaced_alarm(const OutputChange& change) {
                              [](const auto& each) { return replaces_alarm(names_of_alarms(each.gone), each.come); });
 }
 
+std::string last_words_of(const Observation& run) {
+  constexpr std::size_t kLongest = 150;
+  std::string text;
+  for (const Lines* const lines : {&run.output, &run.errors}) {
+    if (lines->empty()) continue;
+    const std::string line = lines->back().substr(0, kLongest);
+    text += (text.empty() ? "\"" : " and \"") + line.substr(0, clus::valid_utf8(line)) + '"';
+  }
+  return text.empty() ? "It prints nothing." : "Its output ends with " + text + ".";
+}
+
 class Comparison {
  public:
   Comparison(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria)
@@ -70,6 +89,7 @@ class Comparison {
   }
 
   std::optional<Finding> verdict() {
+    if (impact_ == Impact::Rerun) return judge_second_run();
     if (auto found = judge_harm()) return found;
     const auto successes = std::ranges::count_if(undisturbed_, [&](const Trial& each) { return claims_success(each); });
     const bool usually_succeeds = successes == std::ssize(undisturbed_);
@@ -114,6 +134,23 @@ class Comparison {
       found.details.push_back("Further differences: " + std::to_string(differences_.size() - kShown) + ".");
     }
     return found;
+  }
+
+  std::optional<Finding> judge_second_run() {
+    if (!is_in_setup_command(trial_.site)) note_cluster();
+    const bool has_usual_status = trial_.status == 0 || trial_.status == criteria_.expected_status;
+    if (!has_usual_status || prints_any_of(trial_.seen, criteria_.failure_texts)) {
+      const std::string ending = "It exits with " + std::to_string(trial_.status) + ". " + last_words_of(trial_.seen);
+      Finding found = wrong_result("the second run fails");
+      found.kind = "error";
+      found.details.insert(found.details.begin(), ending);
+      found.symptoms = {ending};
+      return found;
+    }
+    if (!differences_.empty()) return wrong_result("the second run succeeds, but leaves another cluster");
+    if (!has_unhandled_error(change_of(&Observation::errors))) return std::nullopt;
+    note("unhandled", last_words_of(trial_.seen));
+    return doubtful(wrong_result("PowerShell prints an error in the second run, and the script goes on"));
   }
 
   Finding judge_lost_status() {
@@ -176,12 +213,15 @@ class Comparison {
         return fact.kind != "hash";
       case Impact::ChangesStates:
         return fact.kind != "state" && usual_.seen.has_made_changes;
+      case Impact::Rerun:
+        return !is_owner;
       default:
         return true;
     }
   }
 
-  std::optional<Finding> judge_cluster() {
+  // Notes how the final cluster differs from that of the fault-free runs.
+  void note_cluster() {
     const auto value_in = [](const Trial& run, const std::string& subject) {
       const auto fact = run.seen.facts.find(subject);
       return fact == run.seen.facts.end() ? std::string("missing") : fact->second.value;
@@ -205,6 +245,10 @@ class Comparison {
           note(subject, "At the end, " + subject + " is " + value + " instead of " + wanted + ".");
       }
     }
+  }
+
+  std::optional<Finding> judge_cluster() {
+    note_cluster();
     if (differences_.empty()) return std::nullopt;
     // Downgrade to doubtful if the operation failed only after its API call had succeeded and the user's --check
     // passed, because the program may intend only to start the operation.
@@ -280,29 +324,18 @@ class Comparison {
   const Criteria& criteria_;
   const Trial& usual_ = undisturbed_.front();
   const std::string name_ = name_of_disturbance(trial_);
-  const Impact impact_ = impact_of(name_);
+  const Impact impact_ = is_rerun(trial_.disturbance) ? Impact::Rerun : impact_of(name_);
   std::set<std::uint32_t> new_codes_;
   std::set<std::string> symptoms_;
   Lines differences_;
 };
-
-std::string last_words_of(const Observation& run) {
-  constexpr std::size_t kLongest = 150;
-  std::string text;
-  for (const Lines* const lines : {&run.output, &run.errors}) {
-    if (lines->empty()) continue;
-    const std::string line = lines->back().substr(0, kLongest);
-    text += (text.empty() ? "\"" : " and \"") + line.substr(0, clus::valid_utf8(line)) + '"';
-  }
-  return text.empty() ? "It prints nothing." : "Its output ends with " + text + ".";
-}
 
 }  // namespace
 
 bool needs_comparison(const Trial& trial) {
   const std::string name = name_of_disturbance(trial);
   if (!trial.disturbed) return false;
-  if (!trial.seen.actions.empty()) return true;
+  if (!trial.seen.actions.empty() || is_rerun(trial.disturbance)) return true;
   if (trial.status != 0) return is_routine(name);
   return impact_of(name) != Impact::ChangesStates || name == clus::config::kPending || !trial.seen.failures.empty();
 }

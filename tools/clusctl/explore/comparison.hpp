@@ -6,6 +6,8 @@
 // 2. Exiting with 0 and printing no --failure-text claims success. That is a bug if a monitoring program's alarm
 //    disappears, or if the final cluster differs by more than the fault explains.
 // 3. Changed output is a bug, doubtful or correct, depending on whether the program reports the error.
+//
+// The second run of --rerun has one rule instead: it must succeed, and leave the cluster of a baseline run.
 #include <optional>
 
 #include "explore/trial.hpp"

@@ -36,14 +36,19 @@ class Explorer {
     result_.trials.push_back(first);
     timeout_ms_ = timeout_after(first);
     result_.options.insert(result_.options.end(), {"--timeout", std::to_string(timeout_ms_)});
-    if (has_kind(first, {"crash", "hang", "check", "recovery", "error"})) {
+    const auto fails = [&] {
+      return has_kind(result_.trials.front(), {"crash", "hang", "check", "recovery", "error"});
+    };
+    const bool reruns = call_.has("--rerun");
+    if (reruns && !fails()) runs_.judge_undisturbed(result_.trials);  // only a monitor's verdict needs the other runs
+    if (fails()) {
       result_.left_out = first.disturbances;
       result_.why_left_out = "the command fails without a disturbance";
       return std::move(result_);
     }
-    disturb(first.disturbances);
+    disturb(first);
     confirm_findings();
-    if (!is_interrupted_) runs_.judge_undisturbed(result_.trials);
+    if (!is_interrupted_ && !reruns) runs_.judge_undisturbed(result_.trials);
     result_.why_left_out = is_interrupted_   ? kInterrupted
                            : has_broken_run_ ? "a run has no result"
                                              : "the time budget is exhausted";
@@ -143,11 +148,12 @@ class Explorer {
     return is_interrupted_ || (call_.has("--budget") && Clock::now() - begin_ >= budget);
   }
 
-  void work(const std::vector<std::string>& disturbances, std::vector<std::optional<Trial>>& trials, std::size_t slot) {
-    for (std::size_t index = next_++; index < trials.size() && !is_over(); index = next_++) {
+  void work(const Trial& first, std::vector<std::optional<Trial>>& trials, std::size_t slot) {
+    for (std::size_t turn = next_++; turn < trials.size() && !is_over(); turn = next_++) {
+      const std::size_t index = first.priorities[turn];
       Trial trial;
       try {
-        trial = runs_.start(disturbances[index], timeout_ms_, slot);
+        trial = runs_.start(first.disturbances[index], timeout_ms_, slot);
       } catch (const Failure&) {  // start() has printed the run's output; carry on with the other runs
         has_broken_run_ = true;
         continue;
@@ -163,13 +169,14 @@ class Explorer {
     }
   }
 
-  void disturb(const std::vector<std::string>& disturbances) {
+  void disturb(const Trial& first) {
+    const std::vector<std::string>& disturbances = first.disturbances;
     constexpr std::chrono::seconds kBetweenReports{2};
     std::vector<std::optional<Trial>> trials(disturbances.size());
     const std::size_t jobs = call_.number("--jobs", std::max(1U, std::thread::hardware_concurrency()));
     std::vector<std::future<void>> workers;
     for (std::size_t slot = 0; slot < std::min(jobs, trials.size()); ++slot)
-      workers.push_back(std::async(std::launch::async, [&, slot] { work(disturbances, trials, slot); }));
+      workers.push_back(std::async(std::launch::async, [&, slot] { work(first, trials, slot); }));
     std::size_t reported = 0;
     for (auto& worker : workers) {
       while (worker.wait_for(kBetweenReports) == std::future_status::timeout) {

@@ -7,7 +7,8 @@
 
 namespace clusctl::explore {
 
-Journal::Journal(const std::string& folder, Trial& trial) : file_(folder + clus::config::kJournal), trial_(trial) {}
+Journal::Journal(const std::string& folder, Trial& trial, Plan::Mode mode)
+    : plan(mode), file_(folder + clus::config::kJournal), trial_(trial) {}
 
 void Journal::follow() {
   std::ifstream stream(system_path(file_), std::ios::binary | std::ios::ate);
@@ -18,6 +19,19 @@ void Journal::follow() {
     if (const Json record = Json::parse(line, nullptr, false); record.is_object())
       take(record);  // process only valid JSON; a killed process may leave a malformed line
   }
+}
+
+void Journal::begin_second_run() {
+  // Skip the rest of the file, because a killed process may have left a line without its end.
+  position_ = std::max<std::int64_t>(std::ifstream(system_path(file_), std::ios::binary | std::ios::ate).tellg(), 0);
+  disturbance = nullptr;
+  processes.clear();
+  newest_processes_.clear();
+  processes_without_exit = unloads = 0;
+  has_aborted = false;
+  spins = 0;
+  last_call_ = {};
+  entries_.clear();
 }
 
 void Journal::take(const Json& record) {

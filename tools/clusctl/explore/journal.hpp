@@ -10,10 +10,15 @@ namespace clusctl::explore {
 class Journal {
  public:
   // Prepares to read the log file in `folder` into `trial`, which must outlive this object.
-  Journal(const std::string& folder, Trial& trial);
+  Journal(const std::string& folder, Trial& trial, Plan::Mode mode);
 
   // Processes the lines that were appended to the journal file since the last call.
   void follow();
+
+  bool awaits_kill() const { return disturbance.contains("awaits_kill"); }
+
+  // Forgets the processes and calls so far, so that the program's second run is judged alone.
+  void begin_second_run();
 
   // Returns a "hang" finding, located at the API call that the program keeps repeating, or else at its last call.
   Finding hang() const;

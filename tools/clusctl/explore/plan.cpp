@@ -1,6 +1,8 @@
 #include "explore/plan.hpp"
 
 #include <algorithm>
+#include <deque>
+#include <numeric>
 
 #include "clusapi.h"
 #include "explore/trial.hpp"
@@ -26,7 +28,41 @@ bool is_distinct_for_script(const clus::config::Disturbance& disturbance) {
          std::ranges::count(kPhases, disturbance.name.substr(clus::config::kPhasePrefix.size())) != 0;
 }
 
+// Returns the numbers below `count` in an order of which every prefix is spread evenly: the last, the first, the middle
+// one, and then the middles of the remaining gaps.
+std::vector<std::size_t> spread_order(std::size_t count) {
+  if (count < 2) return std::vector<std::size_t>(count);
+  std::vector<std::size_t> order{count - 1, 0};
+  for (std::deque<std::pair<std::size_t, std::size_t>> gaps{{0, count - 1}}; !gaps.empty(); gaps.pop_front()) {
+    const auto [low, high] = gaps.front();
+    if (high - low < 2) continue;
+    const std::size_t middle = order.emplace_back(std::midpoint(low, high));
+    gaps.insert(gaps.end(), {{low, middle}, {middle, high}});
+  }
+  return order;
+}
+
+// Appends the first fault of each call to `order`, then the second of each, and so on.
+void add_in_rounds(std::vector<std::size_t>& order, const std::vector<std::vector<std::size_t>>& faults_by_call) {
+  std::vector<std::size_t> calls = spread_order(faults_by_call.size());
+  for (std::size_t round = 0; !calls.empty(); ++round) {
+    for (const std::size_t call : calls) order.push_back(faults_by_call[call][round]);
+    std::erase_if(calls, [&](std::size_t call) { return faults_by_call[call].size() == round + 1; });
+  }
+}
+
 }  // namespace
+
+void Plan::choose_kills(const Json& call, std::size_t number) {
+  using namespace clus::config;
+  if (!call.at("changes").get<bool>()) return;
+  const auto add = [&](std::string_view name) {
+    kills_.push_back(Disturbance{call.at("function"), number, std::string(name), call.at("object")}.text());
+  };
+  add(kKillBefore);
+  for (const std::string& phase : call.value("phases", Lines{})) add(std::string(kKillInPrefix) + phase);
+  add(kKillAfter);
+}
 
 // Returns whether the call passes a buffer of about the size that a preceding size query returned. Only such calls get
 // the "buffer-grows" fault. Also remembers the size if this call is itself a size query.
@@ -63,6 +99,9 @@ void Plan::learn(const Json& call) {
                                 ' ' + last_function + call.at("place").dump();
   last_function = function;
   const std::size_t number = ++counts_[function + ':' + object];
+  origins_.emplace(clus::config::Disturbance{function, number, {}, object}.text(),
+                   Origin{!call.at("changes").get<bool>(), origins_.size()});
+  if (mode_ == Mode::Rerun) return choose_kills(call, number);
   const bool was_sized = follows_size_request(call);
   if (function.find("Enum") != std::string::npos && call.contains("outputs")) {
     for (const Json& output : call.at("outputs")) {
@@ -91,7 +130,8 @@ void Plan::learn(const Json& call) {
 }
 
 std::vector<std::string> Plan::disturbances() const {
-  std::vector<std::string> all;
+  std::vector<std::string> all = kills_;
+  if (!kills_.empty()) all.emplace_back(kTwice);
   for (const auto& [place, cmdlet] : cmdlets_by_place_)
     for (const auto& [kind, text] : cmdlet.at_last_changes) all.push_back(text);
   for (const auto& [place, cmdlet] : cmdlets_by_place_)
@@ -102,6 +142,32 @@ std::vector<std::string> Plan::disturbances() const {
     for (const auto& chosen : chosen_)
       if (round < chosen.size()) all.push_back(chosen[round]);
   return all;
+}
+
+std::vector<std::size_t> Plan::priorities() const {
+  const std::vector<std::string> all = disturbances();
+  std::vector<std::size_t> order;
+  std::map<Origin, std::vector<std::size_t>> faults_by_origin;
+  for (std::size_t index = 0; index < all.size(); ++index) {
+    if (auto disturbance = clus::config::Disturbance::from_text(all[index])) {
+      disturbance->name.clear();
+      faults_by_origin[origins_.at(disturbance->text())].push_back(index);
+    } else {
+      order.push_back(index);
+    }
+  }
+  for (const bool only_reads : {false, true}) {
+    std::vector<std::vector<std::size_t>> faults_by_call;
+    for (const auto& [origin, faults] : faults_by_origin) {
+      if (origin.only_reads != only_reads) continue;
+      std::vector<std::size_t>& ordered = faults_by_call.emplace_back(faults);
+      if (mode_ == Mode::Rerun)  // the kills of one call are a sequence in time, too
+        std::ranges::transform(spread_order(faults.size()), ordered.begin(),
+                               [&each = faults](std::size_t at) { return each[at]; });
+    }
+    add_in_rounds(order, faults_by_call);
+  }
+  return order;
 }
 
 }  // namespace clusctl::explore

@@ -18,13 +18,23 @@ namespace clusctl::explore {
 // A PowerShell script cannot see which API call within a cmdlet failed. So a cmdlet gets each fault once per API
 // function that changes the cluster, or just once if the cmdlet only reads. In a loop, some faults are also injected in
 // the last iteration, where no later iteration can expose an ignored error.
+//
+// For --rerun, the only faults are kills, and every call that changes the cluster gets them.
 class Plan {
  public:
+  enum class Mode { Faults, Rerun };
+  explicit Plan(Mode mode) : mode_(mode) {}
+
   // Considers one recorded API call for fault injection. Pass the calls in the order in which they were made.
   void learn(const Json& call);
 
-  // Returns the chosen faults in the syntax of --only, with the most useful first, in case the time budget runs out.
+  // Returns the chosen faults in the syntax of --only, in the order of the report.
   std::vector<std::string> disturbances() const;
+
+  // Returns the indexes of disturbances(), with the most useful first, in case the time budget runs out. Calls that
+  // change the cluster precede those that read. Each call gets one fault before any gets a second, and successive
+  // faults are far apart in the program.
+  std::vector<std::size_t> priorities() const;
 
  private:
   struct Cmdlet {
@@ -33,9 +43,19 @@ class Plan {
     std::map<std::string, std::string> at_last_changes;  // faults for the cmdlet's last call in a loop, by kind
   };
 
+  struct Origin {
+    bool only_reads = false;
+    std::size_t position = 0;  // of the call among all calls of the program
+    auto operator<=>(const Origin&) const = default;
+  };
+
+  void choose_kills(const Json& call, std::size_t number);
   bool follows_size_request(const Json& call);
   void choose_for_cmdlet(const Json& call, const clus::config::Disturbance& disturbance);
 
+  const Mode mode_;
+  std::vector<std::string> kills_;
+  std::map<std::string, Origin> origins_;       // by the text of a disturbance without a name
   std::map<std::string, std::size_t> counts_;   // number of calls, by function and object
   std::map<std::string, std::size_t> repeats_;  // number of calls so far, by class of similar calls and object
   std::map<std::string, std::string> last_function_by_thread_;

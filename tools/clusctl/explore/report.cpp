@@ -100,6 +100,16 @@ void print_left_out(const Exploration& exploration) {
   std::puts("");
 }
 
+// Returns a sentence that says what the exploration has skipped, or an empty string if it has skipped nothing.
+std::string incompleteness_of(const Exploration& exploration) {
+  const std::size_t skipped = exploration.left_out.size();
+  if (skipped != 0)
+    return "Incomplete: " + std::to_string(skipped) + " of " + std::to_string(skipped + exploration.trials.size() - 1) +
+           " disturbances were skipped, because " + exploration.why_left_out + '.';
+  const bool is_truncated = !exploration.trials.empty() && exploration.trials.front().truncated;
+  return is_truncated ? "Incomplete: the last calls of a process were skipped, because it makes too many." : "";
+}
+
 Lines explanation_with_output(const Cause& cause) {
   Lines lines = explanation_of(*cause.finding);
   for (const Finding* const each : cause.others) lines.push_back("  also:   " + shell_word(each->id));
@@ -186,7 +196,7 @@ std::string for_xml(const std::string& text) {
 
 std::string described(const std::string& disturbance) {
   const auto read = clus::config::Disturbance::from_text(disturbance);
-  if (!read) return "no disturbance";
+  if (!read) return disturbance == kTwice ? "a finished run" : "no disturbance";
   return read->name + " at call " + std::to_string(read->number) + " of " + read->function +
          (read->object.empty() ? "" : " for \"" + read->object + '"');
 }
@@ -218,6 +228,7 @@ void print_report(const Exploration& exploration) {
     for (const std::string& each : exploration.unconfirmed) print_safe_line(stdout, "  %s", each.c_str());
     std::puts("");
   }
+  if (const std::string line = incompleteness_of(exploration); !line.empty()) std::puts(line.c_str());
 }
 
 Json report_as_json(const Exploration& exploration) {
@@ -276,6 +287,8 @@ std::string report_as_junit(const Exploration& exploration) {
   if (errors != 0)
     cases += R"(  <testcase classname="explore" name="exploration"><error message=")" + for_xml(exploration.error) +
              "\"/></testcase>\n";
+  if (const std::string line = incompleteness_of(exploration); !line.empty())
+    cases += "  <system-out>" + for_xml(line) + "</system-out>\n";
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"" + for_xml(exploration.command.front()) +
          "\" tests=\"" + std::to_string(exploration.trials.size() + exploration.left_out.size() + errors) +
          "\" failures=\"" + std::to_string(failures) + "\" errors=\"" + std::to_string(errors) + "\" skipped=\"" +

@@ -98,14 +98,19 @@ void Runs::locate_and_filter(Trial& trial) {
   const std::lock_guard lock(mutex_);
   std::set<std::string> ids;
   for (auto* const list : {&trial.findings, &trial.doubts}) {
-    for (Finding& each : *list) places_.locate(each);
+    for (Finding& each : *list) {
+      if (trial.disturbance == kTwice) each.topic = kTwice;  // a bare kind, as an ID, would suppress the whole kind
+      places_.locate(each);
+    }
     std::erase_if(*list, [&](const Finding& each) { return is_turned_off(each) || !ids.insert(each.id).second; });
   }
 }
 
 void Runs::judge(Trial& trial) {
   auto& findings = trial.findings;
-  std::erase_if(findings, [](const Finding& each) { return each.kind == "wrong-result"; });
+  const bool reran = is_rerun(trial.disturbance);
+  std::erase_if(findings,
+                [&](const Finding& each) { return each.kind == "wrong-result" || (reran && each.kind == "error"); });
   trial.doubts = trial.harm;
   // Decide whether to compare with the fault-free runs. A failed --check already proves a wrong result, and a crash or
   // hang leaves no result to compare.
@@ -134,7 +139,7 @@ void Runs::judge_undisturbed(std::vector<Trial>& trials) {
 }
 
 void Runs::judge_alone(Trial& trial) {
-  auto found = failure_of_undisturbed(trial, true, criteria_);
+  auto found = failure_of_undisturbed(trial, !call_.has("--rerun"), criteria_);
   judge(trial);
   if (!found || trial.interrupted || has_kind(trial, {"crash", "hang", "check", "recovery", "error"})) return;
   (found->is_doubtful ? trial.doubts : trial.findings).push_back(*std::move(found));

@@ -91,6 +91,12 @@ Lines read_lines(const std::string& file, std::int64_t most_bytes) {
   return decoded_lines(bytes);
 }
 
+void Capture::clear() {
+  std::error_code ignored;
+  std::filesystem::remove(system_path(file), ignored);
+  echoed = 0;
+}
+
 void Capture::echo(std::FILE* to) {
   std::ifstream stream(system_path(file), std::ios::binary | std::ios::ate);
   const std::streamoff size = stream.tellg();

@@ -34,6 +34,7 @@ struct Capture {
   std::int64_t echoed = 0;
 
   void echo(std::FILE* to);  // prints the bytes that were appended to the file since the last call
+  void clear();
 };
 
 // Appends all of the standard input to `file`, and returns whether there was any. Never waits for the first byte,

@@ -51,6 +51,11 @@ std::string name_of_disturbance(const Trial& trial) {
   return clus::config::Disturbance::from_text(trial.disturbance).value_or(clus::config::Disturbance{}).name;
 }
 
+bool is_rerun(const std::string& disturbance) {
+  const auto read = clus::config::Disturbance::from_text(disturbance);
+  return read ? clus::config::is_kill(read->name) : disturbance == kTwice;
+}
+
 bool fails_one_call(const std::string& name) {
   // An all-uppercase fault name, such as ERROR_ACCESS_DENIED, denotes an injected Win32 error.
   const bool is_error = name == clus::fold_case(name);
@@ -94,6 +99,7 @@ Json whole_json_of(const Trial& trial) {
                {"harm", whole_json_of_findings(trial.harm)},
                {"function", trial.site.function},
                {"place", trial.site.place},
+               {"priorities", trial.priorities},
                {"lastOutput", trial.last_output},
                {"output", trial.seen.output},
                {"errors", trial.seen.errors},
@@ -129,6 +135,7 @@ Trial trial_of(const Json& json) {
   json.at("calls").get_to(trial.calls);
   json.at("truncated").get_to(trial.truncated);
   json.at("disturbances").get_to(trial.disturbances);
+  json.at("priorities").get_to(trial.priorities);
   return trial;
 }
 

@@ -12,6 +12,8 @@
 namespace clusctl::explore {
 
 inline constexpr const char* kUndisturbed = "none";
+// The disturbance of --rerun that kills nothing: the program finishes, and is then run again.
+inline constexpr const char* kTwice = "twice";
 inline constexpr unsigned long kFirstTimeout_ms = 60'000;
 
 struct CallSite {
@@ -76,12 +78,17 @@ struct Trial {
   std::size_t calls = 0;
   bool truncated = false;  // a process made more API calls than are recorded
   std::vector<std::string> disturbances;
+  std::vector<std::size_t> priorities;  // the indexes of `disturbances`, in the order in which to try them
   std::vector<Finding> harm;  // harmful actions, such as a reboot under a running role, in a run without a fault
 };
 
 bool has_kind(const Trial& trial, std::initializer_list<std::string_view> kinds);
 
 std::string name_of_disturbance(const Trial& trial);
+
+// Returns whether `disturbance`, in the syntax of --only, belongs to --rerun. The results of such a trial are those of
+// the program's second run.
+bool is_rerun(const std::string& disturbance);
 
 // Returns whether the injected fault `name` affects only the result of one call, and not the cluster or later calls.
 bool fails_one_call(const std::string& name);

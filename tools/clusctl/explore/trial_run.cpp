@@ -13,11 +13,14 @@
 #include "run_as.hpp"
 #include "sandbox/sandbox.hpp"
 #include "session.hpp"
+#include "text.hpp"
 
 namespace clusctl::explore {
 namespace {
 
 constexpr std::int64_t kCompared = 16 << 20;  // most bytes of stdout, and of stderr, that are compared between runs
+constexpr std::chrono::milliseconds kPollForKill{2};
+constexpr char kFolderVariable[] = "CLUSAPI_EXPLORE_FOLDER";  // only the explored command gets this variable
 
 // Appends the `first` leading and `last` trailing lines to `excerpt`. The leading lines matter for stderr, where
 // sanitizers and runtimes name the cause at the start of a long report.
@@ -42,6 +45,7 @@ class TrialRun {
 
   void perform(const std::string& input) {
     run_command(input);
+    if (needs_second_run()) run_again(input);
     const bool was_stopped = is_late_ || is_done_;
     const std::string own_crash = was_stopped ? "" : crash_of(trial_.status, folder_.has_ended_by_signal(), journal_);
     const std::string crash =
@@ -53,17 +57,50 @@ class TrialRun {
       judge_service();
     else if (is_late_)
       trial_.findings.push_back(journal_.hang());
-    if (crash.empty()) trial_.findings.insert(trial_.findings.end(), journal_.leaks.begin(), journal_.leaks.end());
-    trial_.findings.insert(trial_.findings.end(), journal_.misuses.begin(), journal_.misuses.end());
-    trial_.disturbances = journal_.plan.disturbances();
+    if (reruns_)
+      trial_.harm.clear();
+    else
+      add_findings_of_handles(!crash.empty());
+    if (trial_.disturbance == kUndisturbed) {
+      trial_.disturbances = journal_.plan.disturbances();
+      trial_.priorities = journal_.plan.priorities();
+    }
     if (!service_ && !was_stopped && crash.empty() && !trial_.interrupted) {
-      refuse_long_output();
+      if (!reruns_) refuse_long_output();
       examine_clusters();
     }
     read_output();
   }
 
  private:
+  void add_findings_of_handles(bool has_crashed) {
+    if (!has_crashed) trial_.findings.insert(trial_.findings.end(), journal_.leaks.begin(), journal_.leaks.end());
+    trial_.findings.insert(trial_.findings.end(), journal_.misuses.begin(), journal_.misuses.end());
+  }
+
+  bool has_usual_status() const {
+    return trial_.status == 0 || trial_.status == static_cast<int>(call_.number("--expect-status", 0));
+  }
+
+  bool needs_second_run() const {
+    if (trial_.interrupted || is_late_) return false;
+    return trial_.disturbance == kTwice ? has_usual_status() : is_killed_;
+  }
+
+  void run_again(const std::string& input) {
+    if (echo_ == Echo::On) {
+      std::fflush(stdout);
+      print_safe_line(stderr, "clusctl: The command %s. Running it again.", is_killed_ ? "was killed" : "has finished");
+    }
+    trial_.disturbed = true;
+    journal_.begin_second_run();
+    output_.clear();
+    errors_.clear();
+    is_killed_ = false;
+    is_second_run_ = true;
+    run_command(input);
+  }
+
   bool is_spinning() const {
     constexpr std::size_t kMostSpins = 20'000;
     return journal_.spins >= kMostSpins;
@@ -71,7 +108,7 @@ class TrialRun {
 
   void run_command(const std::string& input) {
     Variables variables = variables_;
-    variables["CLUSAPI_EXPLORE_FOLDER"] = Session().request("store folder").at("folder");
+    variables[kFolderVariable] = state_folder_;
     variables["CLUSAPI_EXPLORE_ONLY"] = trial_.disturbance;
     std::list<Redirection> streams;
     if (std::error_code unknown; std::filesystem::exists(system_path(input), unknown))
@@ -83,10 +120,13 @@ class TrialRun {
       follow_command();
     };
     const auto begin = Clock::now();
-    trial_.status = folder_.run(call_.words, variables, preload_of(call_), [&] {
+    const auto poll = [&] {
       follow();
       return goes_on(begin + timeout_ + outage_.length());
-    });
+    };
+    const bool expects_kill = is_rerun(trial_.disturbance) && !is_second_run_;
+    trial_.status = folder_.run(call_.words, variables, preload_of(call_), poll,
+                                expects_kill ? kPollForKill : OwnStateFolder::kUsualPoll);
     trial_.milliseconds = static_cast<unsigned long>((Clock::now() - begin) / std::chrono::milliseconds(1));
     follow();
     note_interruption();
@@ -97,6 +137,8 @@ class TrialRun {
 
   void follow_command() {
     journal_.follow();
+    if (journal_.awaits_kill() && !std::exchange(is_killed_, true))
+      folder_.kill_command_tree(std::string(kFolderVariable) + '=' + state_folder_);
     outage_.end_if_due();
     if (echo_ == Echo::Off) return;
     output_.echo(stdout);
@@ -106,7 +148,7 @@ class TrialRun {
   void note_interruption() { trial_.interrupted |= folder_.ending() == OwnStateFolder::Ending::Interrupted; }
 
   bool goes_on(Clock::time_point deadline) {
-    if (is_done_ || is_late_) return false;
+    if (is_done_ || is_late_ || is_killed_) return false;
     note_interruption();
     if (service_) {
       if (!trial_.interrupted) service_->step();
@@ -157,14 +199,12 @@ class TrialRun {
     variables_["CLUSCTL_EXIT_STATUS"] = std::to_string(trial_.status);
     if (call_.has("--check") && !passes("--check"))
       find("check", is_line_late_ ? "the check does not exit" : "the check fails");
-    if (trial_.status == 0) trial_.seen.add_facts(Session().request("test snapshot"));
+    if (trial_.status == 0 || reruns_) trial_.seen.add_facts(Session().request("test snapshot"));
   }
 
   // Runs the shell command that the user gave for `option` (--check or --workload), and returns whether it succeeded.
   bool passes(const char* option) {
-    std::error_code ignored;
-    std::filesystem::remove(system_path(of_line_.file), ignored);
-    of_line_.echoed = 0;
+    of_line_.clear();
     variables_["CLUSCTL_OUTPUT"] = output_.file;
     if (service_) variables_["CLUSCTL_ROUND"] = std::to_string(service_->round());
     std::list<Redirection> streams;
@@ -205,10 +245,12 @@ class TrialRun {
   const std::chrono::milliseconds timeout_{call_.number("--timeout", kFirstTimeout_ms)};
   Capture output_{file_called("explore.stdout")}, errors_{file_called("explore.stderr")},
       of_line_{file_called("explore.check")};
-  Journal journal_{folder_.path(), trial_};
+  const bool reruns_ = call_.has("--rerun");
+  const std::string state_folder_ = Session().request("store folder").at("folder");
+  Journal journal_{folder_.path(), trial_, reruns_ ? Plan::Mode::Rerun : Plan::Mode::Faults};
   Outage outage_{folder_, journal_, timeout_};
   std::optional<ServiceRounds> service_;
-  bool is_late_ = false, is_line_late_ = false;
+  bool is_late_ = false, is_line_late_ = false, is_killed_ = false, is_second_run_ = false;
   bool is_done_ = false;  // the service's test is over, so kill the service
 };
 
