@@ -65,6 +65,8 @@ class SnapshotReader {
       facts_.push_back({Kind::State, "the owner of " + subject,
                         nodes_[row(keys::run_group(id_, object.name)).number(value::kOwner)]});
     if (kind != ObjectKind::Resource) return;
+    const std::string group = row(keys::run_resource(id_, object.name)).text(value::kGroup);
+    facts_.push_back({Kind::Hash, "the group of " + subject, std::to_string(crc_32(with_names(group)))});
     const ResourceState state = resource_state(row(keys::run_resource(id_, object.name)));
     facts_.push_back({Kind::State, "the state of " + subject,
                       state == ResourceState::Online    ? "Online"
