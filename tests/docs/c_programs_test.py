@@ -19,25 +19,23 @@ class Programs(unittest.TestCase):
     def run_program(self, source, commands):
         """Returns the result, and the library's log."""
         library, linker_file, *wine = map(Path, sys.argv[1:])
-        if "GetProcAddress" in source:
-            commands = commands.replace(" -lclusapi", "")
         with tempfile.TemporaryDirectory() as name:
             folder = Path(name)
-            (folder / "installer.c").write_text(source)
+            (folder / "lab.c").write_text(source)
             for link, target in ("include", ROOT / "include"), ("bin", library.parent), ("lib", linker_file.parent):
                 (folder / link).symlink_to(target)
             environment = {key: value for key, value in os.environ.items() if key != "CLUSAPI_CONFIG"}
             environment.update(CLUSAPI=name, CLUSAPI_STRICT="1", CLUSAPI_STATE_DIR=f"{'Z:' * len(wine)}{name}/state")
-            script = commands + (f'"{wine[0]}" ./installer.exe' if wine else "./installer")
-            script = script.replace("installer.c", "-Wall -Werror -DWIN32_LEAN_AND_MEAN installer.c")
+            script = commands + (f'"{wine[0]}" ./lab.exe' if wine else "./lab")
+            script = script.replace("lab.c", "-Wall -Werror -DWIN32_LEAN_AND_MEAN lab.c")
             done = subprocess.run(["sh", "-ec", script], cwd=folder,
                                   env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
             log = folder / "state/cluster.log"
             return done, log.read_text() if log.exists() else ""
 
-    @runs("create-cluster", "-o installer\n", "-o installer.exe")
+    @runs("create-cluster", "-o lab\n", "-o lab.exe")
     def test_every_program_succeeds(self, for_linux, for_windows):
-        self.assertGreaterEqual(len(PROGRAMS), 3)
+        self.assertGreaterEqual(len(PROGRAMS), 1)
         for block in PROGRAMS:
             with self.subTest(block.place):
                 done, log = self.run_program(block.text, for_windows if sys.argv[3:] else for_linux)

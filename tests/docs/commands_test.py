@@ -100,12 +100,11 @@ class Commands(unittest.TestCase):
         self.compile("lab", find("README", "main(").text)
         self.assertIn("Findings: 0. Doubtful: 0.", self.sh("clusctl explore -- ./lab"))
 
-    @runs("create-cluster", "phase 201", "--delay", "--at create", "--feature missing")
-    def test_the_installer_reports_success_partial_success_and_failure(self, *transcripts):
+    @runs("create-cluster", "59%  FormingCluster", "--delay", "--at create", "--feature missing")
+    def test_the_caller_reports_success_partial_success_and_failure(self, *transcripts):
         self.environment["CLUSAPI_STRICT"] = "1"
-        self.compile("installer", find("create-cluster", "&problems").text)
         for transcript, status in zip(transcripts, (0, 2, 2, 1)):
-            self.replay(transcript, status, program="./installer")
+            self.replay(transcript, status, program="console_caller")
 
     def test_the_example_of_clusctl_runs_in_strict_mode(self):
         page, = (each for each in pages() if each.name == "docs/reference/clusctl.md")
@@ -124,16 +123,6 @@ class Commands(unittest.TestCase):
         self.replay(transcript, status=1)
         self.compile("monitor", MONITOR.replace("== ClusterNodeDown", "!= ClusterNodeUp"))
         self.assertNotIn("The command failed", self.sh(split(transcript)[0][0]))
-
-    @runs("create-cluster", "./installer &&", "--from computers.json", "explore --strict")
-    def test_an_installer_succeeds_fails_and_is_explored(self, success, failure, exploration):
-        (self.folder / "computers.json").write_text(find("create-cluster", '{"computers": {"N3"').text)
-        source = find("create-cluster", "&problems").text
-        self.compile("installer", source)
-        self.replay(success + exploration)
-        self.replay(failure, status=1)
-        self.compile("installer", source.replace("++*(int *)problems;", ""))
-        self.assertIn("wrong-result", self.sh(split(exploration)[0][0], status=1))
 
     @runs("cluster-files", "--dry-run")
     def test_an_exported_file_creates_the_cluster_again(self, commands):

@@ -2,11 +2,7 @@
 import os
 import re
 import shlex
-import shutil
-import subprocess
-import tempfile
 import unittest
-from pathlib import Path
 from unittest import mock
 
 from clusapi.testing import Cluster
@@ -19,15 +15,6 @@ def example(page, heading, language):
 
 
 class Examples(unittest.TestCase):
-    @unittest.skipUnless(shutil.which("pytest-3") or shutil.which("pytest"), "pytest is not installed")
-    def test_the_test_of_an_installer_passes(self):
-        with tempfile.TemporaryDirectory() as folder:
-            test = example("guides/create-cluster.md", "Test an installer", "python")
-            Path(folder, "test_installer.py").write_text(test)
-            command = [shutil.which("pytest-3") or "pytest", "-p", "clusapi.pytest_plugin", "--basetemp=temp"]
-            done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-        self.assertIn("1 passed", done.stdout, done.stdout + done.stderr)
-
     def test_the_test_of_an_agent_passes(self):
         defined = {}
         exec(example("guides/testing.md", "Start an agent on a node", "python"), defined)

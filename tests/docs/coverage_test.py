@@ -4,6 +4,7 @@ import unittest
 import c_programs_test  # noqa: F401 (its tests register their blocks)
 import commands_test  # noqa: F401
 import first_steps_test  # noqa: F401
+import installer_test  # noqa: F401
 import package_commands_test  # noqa: F401
 from blocks import BLOCKS, TESTED, blocks_of, find
 from manual import Page
@@ -29,6 +30,7 @@ EXEMPT = {
     find("powershell", "Set-ExecutionPolicy"): "needs Windows, and changes the user's settings",
     find("nodes", "apparmor_parser"): "needs Ubuntu, and changes the system",
     find("nodes", "patch.cmd"): "needs Wine and the reader's script; mixed.sandbox runs one",
+    find("installer", "wineserver"): "starts a Wine server that outlasts the test; mixed.rerun explores that program",
     find("wmi", "inventory.vbs"): "needs Wine 10 and the reader's script; wmi.clients runs one with cscript",
 }
 

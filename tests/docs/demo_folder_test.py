@@ -138,7 +138,7 @@ class DemoFolder(unittest.TestCase):
         compiler, option = ("x86_64-w64-mingw32-gcc", "-lole32") if UNDER_WINE else ("cc", "-Wl,-rpath,$ORIGIN")
         subprocess.run([compiler, ROOT / "tests/docs/late_node_user.c", "-I", ROOT / "include", "-o", alone / "user",
                         "-L", self.library.parents[1] / "lib", "-lclusapi", option], check=True)
-        line = find("create-cluster", '"at": "return"').text
+        line = find("installer", '"at": "return"').text
         for text, arguments, status in ("{}", "", 0), (line.replace("5s", "1h"), "", 3), (line, "wait", 0):
             self.start_over()
             (alone / "clusapi.json").write_text(text)

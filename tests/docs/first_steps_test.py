@@ -47,16 +47,12 @@ class FirstSteps(unittest.TestCase):
         self.assertEqual(done.returncode, status, f"{commands}\n{done.stdout}")
         return done.stdout
 
-    def replay(self, page, excerpt, status_of_installer=0):
+    def replay(self, page, excerpt, status_of_caller=0):
         for command, shown in split(block(page, excerpt)):
-            assert_shown(shown, self.type(command, status_of_installer if "./installer" in command else 0))
+            assert_shown(shown, self.type(command, status_of_caller if command == "console_caller" else 0))
 
     def save(self, name, page, excerpt):
         (self.folder / name).write_text(block(page, excerpt))
-
-    def compile(self, name, page, excerpt):
-        self.save(name + ".c", page, excerpt)
-        self.type(block("create-cluster", f"-o {name}.exe" if UNDER_WINE else f"-o {name}\n"))
 
     def follow_readme(self):
         folder, system = ("x64", "windows/x64") if UNDER_WINE else (".", "linux")
@@ -67,15 +63,16 @@ class FirstSteps(unittest.TestCase):
         self.assertIn("failed with error 5900", self.type(program, status=1))
 
     def follow_guide(self, clean_up):
-        self.compile("first", "create-cluster", "GetProcAddress(")
-        self.replay("create-cluster", "$ ./first")
-        self.assertRegex(self.type("./first", status=1), r"failed with error 5900\. .*FIRST")
-        self.compile("installer", "create-cluster", "&problems")
-        for excerpt, status in ("phase 201", 0), ("--delay", 2), ("--at create", 2), ("--feature missing", 1):
+        self.save("lab.c", "README", "main(")
+        self.type(block("create-cluster", "-o lab.exe" if UNDER_WINE else "-o lab\n"))
+        self.assertIn("LAB is ready", self.type("./lab"))
+        self.type("console_caller --destroy DEMO")
+        for excerpt, status in ("59%  FormingCluster", 0), ("--delay", 2), ("--at create", 2), ("--feature missing", 1):
             self.replay("create-cluster", excerpt, status)
         self.type(clean_up)
 
     def fail_installer_by_file(self, commands):
+        (self.folder / "lab.exe").rename(self.folder / "installer.exe")
         (self.folder / "alone.cmd").write_text("set ProgramData=%CD%\n" + commands, newline="\r\n")
         self.assertIn("CreateCluster failed with error 5.", self.type("wine cmd /c alone.cmd", status=1))
         self.assertIn("by the scenario", (self.folder / "clusapi/cluster.log").read_text())
@@ -99,13 +96,9 @@ class FirstSteps(unittest.TestCase):
             self.save("failover.sh", "quickstart", "set -e")
         self.assertIn("Passed.", self.type(block("quickstart", "failover.cmd" if UNDER_WINE else "failover.sh")))
         self.type(block("quickstart", "destroy FSCLUSTER"))
-        if UNDER_WINE:
-            self.assertIn("C1 is ready", self.type(block("create-cluster", "cmd /c test.cmd")))
-            self.type("clusctl run --node N1 --keep never -- cmd /c test.cmd", 1)  # the installer finds C1 taken
-        else:
-            self.replay("create-cluster", "./installer &&")
 
-    @runs("create-cluster", "destroy FIRST", "> clusapi.json", "$ ./first", "-o first\n", "-o first.exe")
+    @runs("create-cluster", "destroy LAB")
+    @runs("installer", "> clusapi.json")
     @runs("README", "destroy LAB")
     def test_no_step_collides_with_an_earlier_one(self, end_of_guide, with_only_the_dll, *blocks):
         self.install("demo")

@@ -14,7 +14,7 @@ from transcripts import assert_shown, split
 sys.path.append(str(ROOT / "tests/packages"))
 from consumer import PACKAGES, WINE, Consumer, main, package  # noqa: E402
 
-TOOL = find("create-cluster", "&problems").text
+TOOL = find("README", "main(").text
 needs_dotnet = unittest.skipUnless(shutil.which("dotnet"), "there is no .NET SDK")
 
 
@@ -69,7 +69,7 @@ class Install(Reader):
         self.assertIn(" -C /opt", extract)
         self.sh("mkdir opt\n" + extract.replace("/opt", "opt"))
         lib = next(self.folder.glob("opt/*/lib")).relative_to(self.folder)
-        self.assertIn("100%", self.sh(build + "./a.out", PKG_CONFIG_PATH=lib / "pkgconfig", LD_LIBRARY_PATH=lib))
+        self.assertIn("is ready", self.sh(build + "./a.out", PKG_CONFIG_PATH=lib / "pkgconfig", LD_LIBRARY_PATH=lib))
 
     @runs("install", "mingw32-gcc")
     def test_mingw_links_the_c_example(self, command):
@@ -78,13 +78,12 @@ class Install(Reader):
         self.sh(command, cwd=prefix)
         self.assertIn(b"clusapi.dll", (prefix / "a.exe").read_bytes())
 
-    @runs("create-cluster", "export WINEPATH", "-o installer.exe")
-    @runs("create-cluster", "cmd /c test.cmd")
-    def test_the_zip_creates_a_cluster_under_wine(self, set_up, commands, test):
+    @runs("create-cluster", "export WINEPATH", "-o lab.exe")
+    def test_the_zip_creates_a_cluster_under_wine(self, set_up, commands):
         prefix = self.unpack("*.zip")
-        (prefix / "installer.c").write_text(TOOL)
-        script = f'wine() {{ "{WINE}" "$@"; }}\n{set_up}{commands}wine ./installer.exe\nwine clusctl node list\n'
-        self.assertRegex(self.sh(script + test, cwd=prefix), r"(?s)C1 is ready.*N3 +3 +Up.*C1 is ready")
+        (prefix / "lab.c").write_text(TOOL)
+        script = f'wine() {{ "{WINE}" "$@"; }}\n{set_up}{commands}wine ./lab.exe\nwine clusctl node list\n'
+        self.assertRegex(self.sh(script, cwd=prefix), r"(?s)LAB is ready.*L3 +3 +Up")
 
     @runs("install", "pip install")
     def test_the_wheel_runs_the_pytest_example(self, command):
