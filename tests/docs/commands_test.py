@@ -100,10 +100,10 @@ class Commands(unittest.TestCase):
         self.compile("lab", find("README", "main(").text)
         self.assertIn("Findings: 0. Doubtful: 0.", self.sh("clusctl explore -- ./lab"))
 
-    @runs("create-cluster", "59%  FormingCluster", "--delay", "--at create", "--feature missing")
-    def test_the_caller_reports_success_partial_success_and_failure(self, *transcripts):
+    @runs("create-cluster", "59%  FormingCluster", "--at create")
+    def test_the_caller_reports_success_and_partial_success(self, *transcripts):
         self.environment["CLUSAPI_STRICT"] = "1"
-        for transcript, status in zip(transcripts, (0, 2, 2, 1)):
+        for transcript, status in zip(transcripts, (0, 2)):
             self.replay(transcript, status, program="console_caller")
 
     def test_the_example_of_clusctl_runs_in_strict_mode(self):

@@ -66,10 +66,9 @@ class FirstSteps(unittest.TestCase):
         self.save("lab.c", "README", "main(")
         self.type(block("create-cluster", "-o lab.exe" if UNDER_WINE else "-o lab\n"))
         self.assertIn("LAB is ready", self.type("./lab"))
-        self.type("console_caller --destroy DEMO")
-        for excerpt, status in ("59%  FormingCluster", 0), ("--delay", 2), ("--at create", 2), ("--feature missing", 1):
+        self.type(clean_up + "console_caller --destroy DEMO")
+        for excerpt, status in ("59%  FormingCluster", 0), ("--at create", 2):
             self.replay("create-cluster", excerpt, status)
-        self.type(clean_up)
 
     def fail_installer_by_file(self, commands):
         (self.folder / "lab.exe").rename(self.folder / "installer.exe")

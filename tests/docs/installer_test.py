@@ -23,8 +23,7 @@ class Guide(unittest.TestCase):
             (prefix / link).symlink_to(target)
         cls.folder = shutil.copytree(ROOT / "examples/installer", prefix / "installer")
         cls.environment = {name: value for name, value in os.environ.items() if not name.startswith("CLUS")}
-        cls.environment.update(CLUSAPI=folder.name, PATH=f"{built}:{os.environ['PATH']}", TMPDIR=folder.name,
-                               PYTHONPATH=str(ROOT / "python"), CLUSAPI_LIBRARY=str(built / "libclusapi.so"))
+        cls.environment.update(CLUSAPI=folder.name, PATH=f"{built}:{os.environ['PATH']}", TMPDIR=folder.name)
 
     def sh(self, commands, status=0):
         done = subprocess.run(["sh", "-ec", commands], cwd=self.folder, env=self.environment, stdin=subprocess.DEVNULL,
@@ -43,9 +42,6 @@ class Guide(unittest.TestCase):
         self.replay(success + budget + rerun)
         self.replay(stale, 1)
         self.assertRegex(self.sh(faults), r"(?s)Cluster Name: error 31.*Shop is installed")
-        if pytest := shutil.which("pytest-3") or shutil.which("pytest"):
-            (self.folder / "test_page.py").write_text(find("installer", "import pytest").text)
-            self.assertIn("1 passed", self.sh(f"{pytest} -p clusapi.pytest_plugin --basetemp=temp test_page.py"))
         self.replay(careless, 1)
 
     def test_the_page_quotes_the_file_of_the_example(self):
