@@ -114,6 +114,10 @@ class Kills(Explored):
         self.assertIn('At the end, the group of resource "Till" in C1 differs.',
                       self.finding("--only=twice", "--", "sh", "script")["details"])
 
+    def test_a_duplicate_with_a_generated_name_is_found(self):
+        (self.folder / "script").write_text('rerun_installer && clusctl group create "Job-$$-$(date +%N)"')
+        self.assertRegex(" ".join(self.finding("--only=twice", "--", "sh", "script")["details"]), r"\d+ objects instead of")
+
     def test_the_check_and_the_failure_text_judge_the_second_run(self):
         check = "--check=clusctl group show Shop"
         self.report(AFTER_CREATION, check, "--", "rerun_installer")

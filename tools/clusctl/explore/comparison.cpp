@@ -34,7 +34,7 @@ bool is_routine(const std::string& name) {
 }
 
 // Returns whether the call is a step of a cmdlet or WMI method that creates a cluster or adds a node. Those also add
-// objects, such as sites, that on Windows the cluster service adds by itself, so no script would complete them.
+// registry keys, such as those of sites, that on Windows the cluster service adds by itself, so no script would complete them.
 bool is_in_setup_command(const CallSite& site) {
   constexpr std::string_view kCommands[] = {"New-Cluster", "Add-ClusterNode", "MSCluster_Cluster.CreateCluster",
                                             "MSCluster_Cluster.CreateClusterEx", "MSCluster_Cluster.AddNode"};
@@ -137,7 +137,7 @@ class Comparison {
   }
 
   std::optional<Finding> judge_second_run() {
-    if (!is_in_setup_command(trial_.site)) note_cluster();
+    note_cluster();
     const bool has_usual_status = trial_.status == 0 || trial_.status == criteria_.expected_status;
     if (!has_usual_status || prints_any_of(trial_.seen, criteria_.failure_texts)) {
       const std::string ending = "It exits with " + std::to_string(trial_.status) + ". " + last_words_of(trial_.seen);
@@ -214,7 +214,7 @@ class Comparison {
       case Impact::ChangesStates:
         return fact.kind != "state" && usual_.seen.has_made_changes;
       case Impact::Rerun:
-        return !is_owner;
+        return !is_owner && (fact.kind != "hash" || !is_in_setup_command(trial_.site));
       default:
         return true;
     }
@@ -230,6 +230,14 @@ class Comparison {
     const bool has_random_names = std::ranges::any_of(
         usual, [&](const auto& fact) { return !undisturbed_.back().seen.facts.contains(fact.first); });
     auto all = trial_.seen.facts;
+    const auto objects_in = [](const Trial& run) {
+      return std::ranges::count_if(run.seen.facts, [](const auto& fact) { return fact.second.value == "present"; });
+    };
+    if (const auto wanted = objects_in(usual_); has_random_names && impact_ == Impact::Rerun &&
+                                                wanted == objects_in(undisturbed_.back()) &&
+                                                wanted != objects_in(trial_))
+      note("objects", "At the end, there are " + std::to_string(objects_in(trial_)) + " objects instead of " +
+                          std::to_string(wanted) + ".");
     if (has_random_names) std::erase_if(all, [&](const auto& fact) { return !usual.contains(fact.first); });
     all.insert(usual.begin(), usual.end());
     for (const bool of_registry : {false, true}) {

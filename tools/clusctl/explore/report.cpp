@@ -106,6 +106,9 @@ std::string incompleteness_of(const Exploration& exploration) {
   if (skipped != 0)
     return "Incomplete: " + std::to_string(skipped) + " of " + std::to_string(skipped + exploration.trials.size() - 1) +
            " disturbances were skipped, because " + exploration.why_left_out + '.';
+  const auto is_missed = [](const Trial& each) { return is_rerun(each.disturbance) && !each.disturbed; };
+  if (const auto missed = std::ranges::count_if(exploration.trials, is_missed); missed != 0)
+    return "Incomplete: " + std::to_string(missed) + " kills did not happen, because their runs made other calls.";
   const bool is_truncated = !exploration.trials.empty() && exploration.trials.front().truncated;
   return is_truncated ? "Incomplete: the last calls of a process were skipped, because it makes too many." : "";
 }
