@@ -39,7 +39,7 @@ clus_model_room(state
           dependencies/resource_dependents.cpp
           faults/fault_history.cpp
           faults/stored_faults.cpp groups/affinities.cpp groups/agenda.cpp groups/group_graph.cpp
-          groups/backlog.cpp groups/group_event.cpp
+          groups/backlog.cpp groups/group_event.cpp groups/peers.cpp
           groups/group_rows.cpp groups/group_set.cpp groups/group_simulation.cpp groups/running_groups.cpp
           groups/start_order.cpp groups/waiting.cpp nodes/interfaces.cpp nodes/membership_rows.cpp
           nodes/links.cpp nodes/machine_interfaces.cpp nodes/machines.cpp nodes/network_states.cpp nodes/quorum.cpp

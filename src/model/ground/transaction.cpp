@@ -225,6 +225,11 @@ std::optional<std::vector<std::string>> Transaction::changed_below(const std::st
   return keys;
 }
 
+std::span<const std::string> Transaction::changed_since(std::optional<std::size_t>& position) {
+  if (!changes_) changes_.emplace();
+  return std::span(*changes_).subspan(std::exchange(position, changes_->size()).value_or(changes_->size()));
+}
+
 // What is stored and what this transaction has written, both in order.
 Rows Transaction::list(const std::string& prefix) {
   Rows records;
@@ -252,6 +257,7 @@ Rows Transaction::list(const std::string& prefix) {
 void Transaction::put(const std::string& key, std::optional<std::string> bytes) {
   bytes_written_ += key.size() + (bytes ? bytes->size() : 0);
   writes_[key] = std::move(bytes);
+  if (changes_) changes_->push_back(key);
   scans_of_writes_.clear();
 }
 
@@ -260,6 +266,7 @@ void Transaction::erase(const std::string& key) { put(key, std::nullopt); }
 
 void Transaction::erase_all(const std::string& prefix) {
   scans_of_writes_.clear();
+  if (changes_) changes_->push_back(prefix);
   auto first = writes_.lower_bound(prefix), last = first;
   while (last != writes_.end() && last->first.starts_with(prefix)) ++last;
   writes_.erase(first, last);

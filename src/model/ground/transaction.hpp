@@ -92,6 +92,10 @@ class Transaction {
   // The keys below a prefix that this transaction has written or erased; nothing if it has erased by a prefix there.
   std::optional<std::vector<std::string>> changed_below(const std::string& prefix) const;
 
+  // Returns the keys and prefixes that were written or erased since the last call with this `position`, so that a cache
+  // can follow the transaction. The first call returns none. The result is valid until the next write.
+  std::span<const std::string> changed_since(std::optional<std::size_t>& position);
+
   // What is going to be read one by one is read at once.
   void foresee(const std::vector<std::string>& keys);
   void foresee_all(const std::string& prefix);
@@ -209,6 +213,7 @@ class Transaction {
   std::map<std::string, std::vector<store::Kv>> foreseen_prefixes_;
   std::map<std::string, std::optional<std::string>> writes_;   // nullopt: erased
   std::set<std::string> erased_prefixes_;                      // none of which begins with another
+  std::optional<std::vector<std::string>> changes_;            // recorded from the first changed_since() on
   std::vector<store::Op> ahead_;
   std::map<std::string, KeysByTerm> scans_, scans_of_writes_;  // by the prefix of an index's entries
   std::vector<store::Op> index_ops_;

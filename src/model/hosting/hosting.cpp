@@ -63,6 +63,7 @@ Hosting::Hosting(Transaction& tx, Context context, const std::string& cluster_id
   world_.utc_offset_ms = [clock = &context.clock] { return clock->utc_offset(); };
   world_.load = [this](NodeNumber node) { return load_of(node); };
   world_.rank = [this](const Group& group, std::vector<NodeNumber> nodes) {
+    if (nodes.empty()) return nodes;
     return failover::ranked(affinities_.of(group.id), std::move(nodes));
   };
   world_.start_order = [this](const Group& group) {
@@ -180,8 +181,10 @@ Status Hosting::withdraw(HostedResource hosted, failover::NodeNumber to) {
 
 // Those who wait for it to come to a node, or to leave one.
 void Hosting::tell_related(const Outline& before, const Group& group) {
-  if (before.owner != group.place.owner() || before.is_active != failover::is_active(group))
-    for (const std::string& other : affinities_.related_to(group.id)) look_if_waiting(other);
+  if (before.owner == group.place.owner() && before.is_active == failover::is_active(group)) return;
+  // Without quorum no group can start, and its return wakes them all.
+  if (std::ranges::none_of(world_.nodes, &failover::Node::up)) return;
+  affinities_.wake_related(group.id, [this](const std::string& other) { look_if_waiting(other); });
 }
 
 // Some resources mean something to the whole cluster: its name comes into effect when it is online, and the witness votes

@@ -127,6 +127,47 @@ TEST_F(AffinityRules, cost_two_reads_where_there_are_none) {
   EXPECT_EQ(done.error(), Error::None);
 }
 
+TEST_F(AffinityRules, follow_the_writes_of_their_transaction) {
+  for (const char* group : {"A", "B"}) set_classes(group, {"Web"});
+  place("B", 2);
+  change(c_, [&](Transaction& tx) {
+    Affinities affinities(tx, c_.id);
+    const auto set = [&](const std::string& key, const char* name, std::uint32_t number) {
+      Record row = *tx.read(key);
+      row.set_number(name, number);
+      row.set_text(value::kGroup, c_.ids.at("B"));
+      tx.write(key, row);
+      return affinities.of(c_.ids.at("A")).rivals;
+    };
+    EXPECT_EQ(affinities.of(c_.ids.at("A")).rivals, Hosts{2});
+    EXPECT_EQ(affinities.of(c_.ids.at("B")).rivals, Hosts{});
+    EXPECT_EQ(set(keys::run_group(c_.id, c_.ids.at("B")), value::kOwner, 3), Hosts{3});
+    const std::string key = keys::reg_group(c_.id, c_.ids.at("B"));
+    const std::string resource = keys::run_resource(c_.id, tx.read(key)->list("Contains").front());
+    EXPECT_EQ(set(resource, value::kState, static_cast<std::uint32_t>(ResourceState::Offline)), Hosts{});
+    EXPECT_EQ(set(resource, value::kState, static_cast<std::uint32_t>(ResourceState::Online)), Hosts{3});
+    EXPECT_EQ(set(key, "AntiAffinityClassNames", 0), Hosts{});
+  });
+}
+
+TEST_F(AffinityRules, wake_a_group_again_only_after_it_has_changed) {
+  rule("Apart", DifferentNode, {"A", "B", "C"});
+  change(c_, [&](Transaction& tx) {
+    Affinities affinities(tx, c_.id);
+    const auto touch = [&](const std::string& id) { tx.write(keys::run_group(c_.id, id), Record{}); };
+    const auto woken_by = [&](const std::string& group) {
+      Names ids;
+      affinities.wake_related(c_.ids.at(group), [&](const std::string& id) { touch(ids.emplace_back(id)); });
+      return ids;
+    };
+    EXPECT_EQ(woken_by("A").size(), 2U);
+    EXPECT_EQ(woken_by("B"), Names{c_.ids.at("A")});
+    EXPECT_EQ(woken_by("A"), Names{});
+    touch(c_.ids.at("C"));
+    EXPECT_EQ(woken_by("A"), Names{c_.ids.at("C")});
+  });
+}
+
 TEST_F(AffinityRules, keep_groups_apart) {
   rule("Apart", DifferentNode, {"A", "B", "C"});
   EXPECT_EQ(allowed("A"), (Hosts{1, 2, 3}));

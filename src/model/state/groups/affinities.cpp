@@ -1,13 +1,14 @@
 #include "model/state/groups/affinities.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
 
 #include "base/text.hpp"
 #include "model/catalog/common_properties.hpp"
 #include "model/ground/keys.hpp"
-#include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/state/objects/status.hpp"
 
 namespace clus::model {
 namespace {
@@ -30,31 +31,65 @@ std::vector<const Affinities::Rule*> Affinities::rules_of(const std::string& gro
     std::optional<Rule>& rule = known->second;
     const auto row = is_new ? tx_.read(key) : std::nullopt;
     if (row && number_of(*row, ObjectKind::AffinityRule, "Enabled") != 0)
-      rule = Rule{static_cast<RuleType>(number_of(*row, ObjectKind::AffinityRule, "RuleType")),
+      rule = Rule{key, static_cast<RuleType>(number_of(*row, ObjectKind::AffinityRule, "RuleType")),
                   number_of(*row, ObjectKind::AffinityRule, "SoftAntiAffinity") != 0, row->list("Groups")};
     if (rule) found.push_back(&*rule);
   }
   return found;
 }
 
-std::optional<NodeNumber> Affinities::host_of(const std::string& group_id) {
+Terms Affinities::classes_of(const std::string& group_id) {
   const auto key = tx_.read(keys::reg_group(cluster_id_, group_id));
-  const auto row = tx_.read(keys::run_group(cluster_id_, group_id));
-  if (!key || !row || has_only_offline(tx_, cluster_id_, *key)) return std::nullopt;
-  const failover::Place place = read_place(*row);
-  // Count a drained group that is about to fail back as already on its old node, so that related groups follow it.
-  const NodeNumber resting = place.due_back_on() != 0 ? place.due_back_on() : place.owner();
-  const NodeNumber host = place.is_moving() ? place.target() : resting;
-  const auto node = tx_.read(keys::run_node(cluster_id_, host));
-  const bool up = node && node->number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
-  return up ? std::optional(host) : std::nullopt;
+  return key ? indexes::kGroupsByClass.terms(*key) : Terms();
 }
 
-std::vector<NodeNumber> Affinities::hosts_of(const std::vector<std::string>& groups, const std::string& but) {
-  std::vector<NodeNumber> hosts;
-  for (const std::string& id : groups)
-    if (const auto host = id == but ? std::nullopt : host_of(id)) hosts.push_back(*host);
-  return hosts;
+Peers& Affinities::track(std::map<std::string, Peers>& tracked, const std::string& name,
+                         std::vector<std::string> groups) {
+  (void)tx_.changed_since(followed_until_);
+  Peers& peers = tracked.try_emplace(name, tx_, cluster_id_, std::move(groups)).first->second;
+  for (const std::string& id : peers.groups()) peers_by_group_.emplace(id, &peers);
+  return peers;
+}
+
+Peers& Affinities::peers_in_rule(const Rule& rule) {
+  const auto known = peers_by_rule_.find(rule.key);
+  return known != peers_by_rule_.end() ? known->second : track(peers_by_rule_, rule.key, rule.groups);
+}
+
+Peers& Affinities::peers_in_class(const std::string& name) {
+  if (const auto known = peers_by_class_.find(name); known != peers_by_class_.end()) return known->second;
+  std::vector<std::string> groups;
+  for (auto& [key, group] : tx_.find(indexes::kGroupsByClass, cluster_id_, {name}))
+    groups.push_back(std::move(group.name));
+  return track(peers_by_class_, name, std::move(groups));
+}
+
+std::vector<Peers*> Affinities::peers_of(const std::string& group_id) {
+  follow_writes();
+  std::vector<Peers*> all;
+  for (const std::string& name : classes_of(group_id)) all.push_back(&peers_in_class(name));
+  for (const Rule* rule : rules_of(group_id)) all.push_back(&peers_in_rule(*rule));
+  return all;
+}
+
+// Passes the transaction's latest writes on to the tracked classes and rules. Drops them all if the registry key of a
+// group has changed, because that key lists the group's classes and resources.
+void Affinities::follow_writes() {
+  if (!followed_until_) return;
+  const std::string settings = keys::reg_objects(cluster_id_, ObjectKind::Group);
+  const std::string groups = keys::run_groups(cluster_id_), resources = keys::run_resources(cluster_id_);
+  for (const std::string& key : tx_.changed_since(followed_until_)) {
+    if (key.starts_with(settings) || settings.starts_with(key)) {
+      peers_by_group_.clear();
+      peers_by_rule_.clear();
+      peers_by_class_.clear();
+      return;
+    }
+    std::string id;
+    if (key.starts_with(groups)) id = key.substr(groups.size());
+    if (key.starts_with(resources)) id = tx_.read(key).value_or(Record{}).text(value::kGroup);
+    for (auto [at, end] = peers_by_group_.equal_range(id); at != end; ++at) at->second->note_change(id);
+  }
 }
 
 // Returns each node's fault domain in folded case: its FaultDomainId, or else the first entry of its FaultDomain list.
@@ -69,31 +104,33 @@ std::map<NodeNumber, std::string> Affinities::domains() {
   return found;
 }
 
-std::vector<std::string> Affinities::rivals_of(const std::string& group_id) {
-  const auto key = tx_.read(keys::reg_group(cluster_id_, group_id));
-  const Terms classes = key ? indexes::kGroupsByClass.terms(*key) : Terms();
-  std::vector<std::string> rivals;
-  if (classes.empty()) return rivals;
-  for (const auto& [at, group] : tx_.find(indexes::kGroupsByClass, cluster_id_, classes))
-    if (group.name != group_id) rivals.push_back(group.name);
-  return rivals;
-}
-
 std::vector<std::string> Affinities::related_to(const std::string& group_id) {
-  std::vector<std::string> related = rivals_of(group_id);
-  for (const Rule* rule : rules_of(group_id)) related.insert(related.end(), rule->groups.begin(), rule->groups.end());
+  std::vector<std::string> related;
+  for (const Peers* peers : peers_of(group_id))
+    related.insert(related.end(), peers->groups().begin(), peers->groups().end());
   std::erase(related, group_id);
   return related;
 }
 
+void Affinities::wake_related(const std::string& group_id, const std::function<void(const std::string&)>& wake) {
+  std::set<std::string> related;
+  for (const Peers* peers : peers_of(group_id)) related.insert(peers->unwoken().begin(), peers->unwoken().end());
+  related.erase(group_id);
+  for (const std::string& id : related) wake(id);
+  follow_writes();  // waking a group writes its row, which is no reason to wake it again
+  for (const std::string& id : related)
+    for (auto [at, end] = peers_by_group_.equal_range(id); at != end; ++at) at->second->note_woken(id);
+}
+
 failover::Affinity Affinities::of(const std::string& group_id) {
+  follow_writes();
   failover::Affinity affinity;
   for (const Rule* rule : rules_of(group_id))
-    affinity.rules.push_back({rule->type, rule->soft, hosts_of(rule->groups, group_id)});
+    affinity.rules.push_back({rule->type, rule->soft, peers_in_rule(*rule).hosts(group_id)});
   if (!affinity.rules.empty()) affinity.domains = domains();
-  const auto rivals = rivals_of(group_id);
-  if (rivals.empty()) return affinity;
-  affinity.rivals = hosts_of(rivals, group_id);
+  for (const std::string& name : classes_of(group_id))
+    std::ranges::copy(peers_in_class(name).hosts(group_id), std::back_inserter(affinity.rivals));
+  if (affinity.rivals.empty()) return affinity;
   const auto root = tx_.read(keys::reg(cluster_id_, ""));
   affinity.rivals_are_barred = root && number_of(*root, ObjectKind::Cluster, "ClusterEnforcedAntiAffinity") != 0;
   return affinity;
