@@ -89,6 +89,18 @@ TEST_F(TransactionTest, reader_keeps_its_snapshot_when_its_scope_moves) {
   EXPECT_EQ(runs_, 1u);
 }
 
+TEST_F(TransactionTest, current_keys_have_its_own_writes_and_erasures) {
+  for (const char* key : {"k/1", "k/2", "k/3", "k/5", "k/6/a", "k/7"}) ASSERT_TRUE(write(key, 1));
+  EXPECT_TRUE(run(context_, {kScope}, [&](Transaction& tx) -> Status {
+    for (const char* key : {"k/1", "k/2"}) tx.erase(key);
+    for (const char* key : {"k/4", "k/5", "l"}) tx.write(key, Record{});
+    tx.erase_all("k/6/");
+    EXPECT_EQ(tx.first_current_keys("k/", "k0", 2), (Names{"k/3", "k/4"}));
+    EXPECT_EQ(tx.first_current_keys("k/", "k0", 0), (Names{"k/3", "k/4", "k/5", "k/7"}));
+    return {};
+  }));
+}
+
 TEST_F(TransactionTest, reader_is_run_again_when_the_history_of_its_snapshot_is_gone) {
   ASSERT_TRUE(write("a", 1));
   EXPECT_TRUE(inspect(context_, {kScope}, [&](Transaction& tx) -> Status {

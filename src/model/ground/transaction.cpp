@@ -190,6 +190,26 @@ std::vector<std::string> Transaction::first_keys(const std::string& from, const 
   return keys;
 }
 
+std::vector<std::string> Transaction::first_current_keys(const std::string& from, const std::string& end,
+                                                         std::size_t limit) {
+  const auto is_enough = [&](std::size_t count) { return limit != 0 && count >= limit; };
+  std::vector<std::string> keys;
+  for (std::string next = from; !is_enough(keys.size());) {
+    std::vector<std::string> page = first_keys(next, end, limit);
+    const bool has_more = is_enough(page.size());
+    if (has_more) next = page.back() + '\0';
+    for (std::string& key : page)
+      if (!writes_.contains(key) && !erased(key)) keys.push_back(std::move(key));
+    if (!has_more) break;
+  }
+  const std::size_t stored = keys.size();
+  for (auto own = writes_.lower_bound(from); own != writes_.end() && own->first < end; ++own)
+    if (own->second) keys.push_back(own->first);
+  std::inplace_merge(keys.begin(), keys.begin() + static_cast<std::ptrdiff_t>(stored), keys.end());
+  if (is_enough(keys.size())) keys.resize(limit);
+  return keys;
+}
+
 // Whether there is a key that begins so.
 bool Transaction::any(const std::string& prefix) {
   if (error_ != Error::None) return false;

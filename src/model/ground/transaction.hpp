@@ -74,6 +74,8 @@ class Transaction {
   std::optional<Record> read(const std::string& key);
   Rows list(const std::string& prefix);   // ordered by key
   std::vector<std::string> first_keys(const std::string& from, const std::string& end, std::size_t limit);   // in order
+  // Like first_keys(), but includes this transaction's writes and erasures.
+  std::vector<std::string> first_current_keys(const std::string& from, const std::string& end, std::size_t limit);
   bool any(const std::string& prefix);
   store::Revision created(const std::string& key);   // the revision at which a key that is stored came to be; 0: it is not
 

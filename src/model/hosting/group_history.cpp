@@ -32,10 +32,9 @@ std::string history_prefix(const std::string& cluster_id, const std::string& gro
   return keys::histories(cluster_id) + fold_case(group_id) + '/';
 }
 
-Rows history_rows(Transaction& tx, const std::string& prefix) {
-  Rows rows = tx.list(prefix);
-  std::erase_if(rows, [&](const auto& row) { return row.first == prefix; });
-  return rows;
+// Returns the keys of a group's entries, oldest first. The prefix itself is the key of the counts.
+std::vector<std::string> history_keys(Transaction& tx, const std::string& prefix) {
+  return tx.first_current_keys(prefix + '0', store::prefix_end(prefix), 0);
 }
 
 NewEntry new_entry_of(const failover::Group& group, const failover::Happening& happening,
@@ -56,17 +55,17 @@ NewEntry new_entry_of(const failover::Group& group, const failover::Happening& h
 
 // Replaces the latest similar history entry by `entry`, with a raised count, once kUnfoldedRepeats such entries have
 // occurred in quick succession.
-void fold_repeat(Transaction& tx, Rows& rows, Record& entry) {
+void fold_repeat(Transaction& tx, std::vector<std::string>& rows, Record& entry) {
   const char* const compared = entry.find(kEntryLikeness) ? kEntryLikeness : kEntryText;
   const std::string likeness = entry.text(compared);
   for (auto each = rows.end(); each != rows.begin();) {
-    const auto& [key, earlier] = *--each;
+    const Record earlier = tx.read(*--each).value_or(Record{});
     if (time_in(entry, kEntryTime) - time_in(earlier, kEntryTime) > kRepeatedWithin_ms) return;
     if (earlier.text(compared) != likeness) continue;
     entry.set_number(kEntryRun, earlier.number(kEntryRun, 1) + 1);
     if (earlier.number(kEntryRun, 1) < kUnfoldedRepeats) return;
     entry.set_number(kEntryCount, earlier.number(kEntryCount, 1) + 1);
-    tx.erase(key);
+    tx.erase(*each);
     rows.erase(each);
     return;
   }
@@ -74,7 +73,7 @@ void fold_repeat(Transaction& tx, Rows& rows, Record& entry) {
 
 void append_entries(Transaction& tx, const std::string& prefix, const std::vector<NewEntry>& entries, Millis now_ms) {
   Record counts = tx.read(prefix).value_or(Record{});
-  Rows rows = history_rows(tx, prefix);
+  std::vector<std::string> rows = history_keys(tx, prefix);
   for (const NewEntry& each : entries) {
     counts.set_number(each.kind, counts.number(each.kind) + 1);
     counts.set_big(kLastEntry, counts.big(kLastEntry) + 1);
@@ -87,9 +86,9 @@ void append_entries(Transaction& tx, const std::string& prefix, const std::vecto
     const std::string number = std::to_string(counts.big(kLastEntry));
     const std::string key = prefix + std::string(20 - number.size(), '0') + number;
     tx.write(key, entry);
-    rows.emplace_back(key, std::move(entry));
+    rows.push_back(key);
   }
-  for (std::size_t i = 0; i + kHistoryLength < rows.size(); ++i) tx.erase(rows[i].first);
+  for (std::size_t i = 0; i + kHistoryLength < rows.size(); ++i) tx.erase(rows[i]);
   tx.write(prefix, counts);
 }
 
@@ -136,8 +135,10 @@ Status note_failure(Context context, const std::string& cluster_id, const std::s
 
 std::vector<HistoryEntry> history_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
   std::vector<HistoryEntry> entries;
-  for (const auto& [key, row] : history_rows(tx, history_prefix(cluster_id, group_id)))
-    entries.push_back({time_in(row, kEntryTime), row.name, row.text(kEntryText), row.number(kEntryCount, 1)});
+  const std::string prefix = history_prefix(cluster_id, group_id);
+  for (const auto& [key, row] : tx.list(prefix))
+    if (key != prefix)
+      entries.push_back({time_in(row, kEntryTime), row.name, row.text(kEntryText), row.number(kEntryCount, 1)});
   return entries;
 }
 
