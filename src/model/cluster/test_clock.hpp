@@ -11,7 +11,9 @@
 namespace clus::model {
 
 inline constexpr Millis kMostAdvance_ms = Millis{36'500} * 24 * 3'600'000;  // limit of the total offset: 100 years
-inline constexpr int kMostClockSteps = 100'000;  // limit on the timers at which one advance_clock() stops
+inline constexpr int kMostClockSteps = 1'000'000;  // limit on the timers at which one advance_clock() stops
+// The stops of one advance_clock() that each get their own commits, and so show all their events to notification ports.
+inline constexpr int kSingleClockSteps = 1'000;
 
 // Adds the offset stored by advance_clock() to a base clock. Thread-safe.
 class TestClock final : public Clock {
@@ -33,9 +35,9 @@ class TestClock final : public Clock {
   mutable Millis advanced_ms_ = 0;
 };
 
-// Advances the test clock by `by_ms`, stopping at each timer except repeated join attempts. At each stop, `settle` runs
-// every cluster's due timers. Fails with InvalidParameter beyond kMostAdvance_ms, and with NoSystemResources after
-// kMostClockSteps.
+// Advances the test clock by `by_ms`, stopping at each timer except repeated join attempts. `settle` runs a cluster's
+// due timers after each commit of the clock. After kSingleClockSteps, one commit takes many stops at the timers of
+// groups. Fails with InvalidParameter beyond kMostAdvance_ms, and with NoSystemResources after kMostClockSteps.
 Status advance_clock(Context context, Millis by_ms, const std::function<Status(const std::string& cluster_id)>& settle);
 
 }  // namespace clus::model

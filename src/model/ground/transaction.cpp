@@ -9,6 +9,7 @@
 #include "base/limit.hpp"
 #include "base/log.hpp"
 #include "base/log_batch.hpp"
+#include "base/log_stamp.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/turn.hpp"
 #include "store/library_mark.hpp"
@@ -532,7 +533,10 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
     turn.ticket_is_erased();
     std::optional<log::Batch> batch;
     if (transaction.lines_.size() > 1) batch.emplace();
-    for (const Line& line : transaction.lines_) (line.warns ? log::warning : log::info)(line.text);
+    for (const Line& line : transaction.lines_) {
+      if (line.clock_offset_ms) log::set_clock_offset(*line.clock_offset_ms);
+      (line.warns ? log::warning : log::info)(line.text);
+    }
     return result;
   }
   return Error::Busy;

@@ -136,8 +136,14 @@ class Transaction {
   void leave_durability_to_later() { durable_ = has_parts_; }
 
   // Writes a line to the log once this transaction is committed, and so once only.
-  void log_when_done(std::string line) { lines_.push_back({false, std::move(line)}); }
-  void warn_when_done(std::string line) { lines_.push_back({true, std::move(line)}); }
+  void log_when_done(std::string line) { lines_.push_back({false, std::move(line), clock_offset_ms_}); }
+  void warn_when_done(std::string line) { lines_.push_back({true, std::move(line), clock_offset_ms_}); }
+
+  // Dates the following writes and log lines at `now_ms`, for a body that advances the test clock to `offset_ms`.
+  void follow_test_clock(Millis now_ms, Millis offset_ms) {
+    now_ = now_ms;
+    clock_offset_ms_ = offset_ms;
+  }
 
  private:
   using Body = std::function<Status(Transaction&)>;
@@ -154,7 +160,7 @@ class Transaction {
   enum class Outcome { Done, Moved };
   struct Seq { std::string key; store::Revision mod_rev = 0; };
 
-  struct Line { bool warns = false; std::string text; };
+  struct Line { bool warns = false; std::string text; std::optional<Millis> clock_offset_ms; };
 
   struct Row { std::string_view value; store::Revision create_rev = 0, mod_rev = 0; };   // a null value: the key is missing
 
@@ -203,6 +209,7 @@ class Transaction {
   Context context_;
   Purpose purpose_;
   std::int64_t now_;                                           // when all that it writes is written
+  std::optional<Millis> clock_offset_ms_;                      // set by follow_test_clock()
   std::vector<std::string> scopes_;
   std::vector<Seq> seqs_;
   std::map<std::string, store::Revision> relied_on_;

@@ -6,6 +6,7 @@
 
 #include "model/ground/keys.hpp"
 #include "model/hosting/replay_clock.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -55,7 +56,8 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
   bool replays = true;
   int moments = 0;
   LagWatch lag;
-  for (bool more = true; more; ++moments) {
+  // A part of a larger transaction leaves to its caller what does not fit.
+  for (bool more = true; more && !(context.whole && is_full(*context.whole)); ++moments) {
     const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
       const Millis now_ms = context.clock.now();
       const Agenda agenda(tx, cluster_id);

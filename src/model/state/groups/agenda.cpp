@@ -31,12 +31,12 @@ std::string rank_among_equals(const Record& group) {
 }  // namespace
 
 std::vector<std::string> Agenda::due_by(std::int64_t time_ms, std::size_t limit) const {
-  return tx_.first_keys(keys::agenda(cluster_id_), keys::agenda_until(cluster_id_, time_ms), limit);
+  return tx_.first_current_keys(keys::agenda(cluster_id_), keys::agenda_until(cluster_id_, time_ms), limit);
 }
 
 std::vector<std::string> Agenda::first(std::size_t limit) const {
   const std::string all = keys::agenda(cluster_id_);
-  return tx_.first_keys(all, store::prefix_end(all), limit);
+  return tx_.first_current_keys(all, store::prefix_end(all), limit);
 }
 
 bool Agenda::is_ahead_of(std::int64_t now_ms, const std::string& entry) const {
