@@ -64,7 +64,7 @@ clus_model_room(hosting
           assignments.cpp effects.cpp first_start.cpp group_events.cpp group_store.cpp hosting.cpp journal.cpp
           network_changes.cpp obstacles.cpp prospects.cpp reports.cpp rest.cpp settle.cpp reconcile.cpp runners/runner.cpp
           migration.cpp site_witness.cpp resource_specs.cpp ${runner_sources} maintenance.cpp
-          probe_verdict.cpp track_record.cpp
+          probe_verdict.cpp track_record.cpp excerpt.cpp
   USES clus_model_state)
 clus_model_room(faults
   SOURCES faults.cpp follow.cpp followed_name.cpp function_faults.cpp

@@ -22,6 +22,7 @@ clus_test(model_tests
           cluster/answer_cache_test.cpp draft_test.cpp state/large_erasure_test.cpp
           hosting/settle_test.cpp
           cluster/test_clock_test.cpp
+          hosting/excerpt_test.cpp
   USES clus_model clus_public)
 set_tests_properties(model_tests PROPERTIES COST 200)   # the longest of all under sanitizers: it begins first
 add_subdirectory(large)

@@ -40,6 +40,11 @@ Error left_in_doubt(Error why) {
 // Thrown by a read that finds the scopes moved: what the body goes by does not hold any more, and it is run again.
 struct Transaction::Moved {};
 
+void Transaction::retry_without_shortcuts() {
+  context_.takes_shortcuts = false;
+  throw Moved{};
+}
+
 // What has been read at this revision is true together with all that was read before, once it is rewound.
 Status Transaction::stay(store::Revision revision) {
   if (context_.store.generation() != generation_) throw Moved{};
@@ -514,6 +519,7 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
       result = body(transaction);
       if (result && transaction.has_changes()) transaction.keep_indexes(has_room);
     } catch (const Moved&) {
+      context.takes_shortcuts = transaction.context_.takes_shortcuts;
       continue;
     }
     if (transaction.error_ != Error::None) return transaction.error_;

@@ -61,6 +61,9 @@ struct Context {
 
   // The test kit is staging a cluster, which may have more than a program can create: see docs/reference/apply.md.
   bool is_staging = false;
+
+  // A body may read only what usually matters: see Transaction::retry_without_shortcuts().
+  bool takes_shortcuts = true;
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.
@@ -134,6 +137,9 @@ class Transaction {
   // Nobody is told of what this transaction writes before a later one has made it durable, or whoever finds it undone does
   // it again: it need not be durable by itself.
   void leave_durability_to_later() { durable_ = has_parts_; }
+
+  // Discards what the body has done, and runs the body again with Context::takes_shortcuts off in context().
+  [[noreturn]] void retry_without_shortcuts();
 
   // Writes a line to the log once this transaction is committed, and so once only.
   void log_when_done(std::string line) { lines_.push_back({false, std::move(line), clock_offset_ms_}); }

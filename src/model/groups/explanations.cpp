@@ -15,7 +15,7 @@ Result<T> look_at_group_of(Context context, const std::string& cluster_id, const
     Hosting hosting(tx, context, cluster_id);
     Prospects prospects(tx, cluster_id, hosting);
     if (object.is_resource) {
-      const auto member = hosting.load_resource_with_group(object.id);
+      const auto member = hosting.load_resource_with_group(object.id, Hosting::Extent::Excerpt);
       if (!member) return member.error();
       return tell(prospects, member->group, Part(member->at), hosting.world());
     }

@@ -141,8 +141,10 @@ void Effects::take(Transaction& tx, Context context, const std::string& cluster_
     if (!key) continue;
     if (with_new_address_.contains(resource)) follow_address(tx, cluster_id, key->name);
     if (with_new_maintenance_mode_.contains(resource)) begin_maintenance(tx, cluster_id, key->name);
-    if (relevant_while_offline_.contains(resource) || !Rest(tx, context, cluster_id, key->name).holds())
+    if (relevant_while_offline_.contains(resource))
       hosting.put_group_of_on_agenda(key->name);
+    else if (!Rest(tx, context, cluster_id, key->name).holds())
+      hosting.put_resource_on_agenda(key->name);
   }
   if (isolation_period_changed_) wake_groups_of_isolated_nodes(tx, hosting, cluster_id);
   if (recheck_all_waiting_) return hosting.put_waiting_on_agenda();

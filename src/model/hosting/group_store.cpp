@@ -9,6 +9,7 @@
 #include "failover/rounds.hpp"
 #include "model/ground/indexes.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/excerpt.hpp"
 #include "model/hosting/group_history.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/site_witness.hpp"
@@ -83,7 +84,25 @@ GroupStore::GroupStore(Transaction& tx, Context context, std::string cluster_id,
       agenda_(tx, cluster_id_),
       faults_(tx, cluster_id_) {}
 
-std::optional<Group> GroupStore::load(const std::string& group_id) {
+std::optional<Group> GroupStore::load(const std::string& group_id) { return load(group_id, nullptr); }
+
+std::optional<Group> GroupStore::load_excerpt(const std::string& group_id, const std::string& resource_id) {
+  auto group = load(group_id, &resource_id);
+  return group && is_excerpt(group_id) && !is_plannable_alone(*group) ? load(group_id) : std::move(group);
+}
+
+bool GroupStore::may_have_excerpt(const Group& group, std::uint32_t type) {
+  // Locks, the backup mode of a CSV, and the sites of Available Storage are matters of the whole group.
+  const auto is_lock = [](const faults::Fault& fault) { return fault.step == faults::Step::Lock; };
+  const auto has_own_disks = [&](const failover::Node& node) {
+    return read_computer(tx_, node.name).disks.has_value();
+  };
+  return tx_.context().takes_shortcuts && stays_in_place(group, world_) && type != kGroupTypeSharedVolume &&
+         (type != kGroupTypeStorage || std::ranges::none_of(world_.nodes, has_own_disks)) &&
+         std::ranges::none_of(faults_.all(), is_lock) && !is_real(tx_, cluster_id_);
+}
+
+std::optional<Group> GroupStore::load(const std::string& group_id, const std::string* excerpt_for) {
   const auto key = tx_.read(keys::reg_group(cluster_id_, group_id));
   const auto row = tx_.read(keys::run_group(cluster_id_, group_id));
   if (!key || !row) return std::nullopt;
@@ -91,8 +110,16 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   read_settings(group, *key);
   group.keeps_trying = group.failovers_allowed == failover::kKeepsTrying && is_real(tx_, cluster_id_);
   read_running(group, *row);
-  if (const Backlog backlog(tx_, cluster_id_); !backlog.empty()) group.place = backlog.place_of(group_id, *row);
-  load_resources(group, key->list("Contains"));
+  const Backlog backlog(tx_, cluster_id_);
+  if (!backlog.empty()) group.place = backlog.place_of(group_id, *row);
+  std::vector<std::string> members = key->list("Contains");
+  const bool seeks_excerpt = excerpt_for && backlog.empty() && may_have_excerpt(group, key->number("GroupType"));
+  auto excerpt = seeks_excerpt ? choose_excerpt(tx_, cluster_id_, group, *row, members, *excerpt_for) : std::nullopt;
+  if (excerpt)
+    excerpts_.insert(group_id);
+  else
+    excerpts_.erase(group_id);
+  load_resources(group, std::move(excerpt ? *excerpt : members));
   find_needs(group);
   find_lacks(group);
   find_subnets(group);
@@ -245,7 +272,9 @@ bool GroupStore::save_row(const Group& group, GroupState was) {
     put_simulation(row, simulation->second);
   const GroupState is = failover::group_state(group);
   const bool is_news = note_state(row, was, is, world_.now_ms);
-  agenda_.put(row, group.id, due_ms == 0 ? 0 : std::max(due_ms, world_.now_ms + 1));
+  const bool lists_resources = due_ms != 0 && !is_real(tx_, cluster_id_);
+  agenda_.put(row, group.id, due_ms == 0 ? 0 : std::max(due_ms, world_.now_ms + 1),
+              lists_resources ? busy_resources(group, dispatch_) : std::vector<std::string>());
   if (!(row == before)) tx_.write(key, row);
   return is_news && (is == GroupState::Online || was == GroupState::Online);
 }

@@ -2,6 +2,7 @@
 // Loads groups from the store for the failover logic, and saves the resulting changes.
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,11 @@ class GroupStore {
   // settings, but keeps its stored ones if the caller only applies due timers (`only_looks`).
   std::optional<failover::Group> load(const std::string& group_id);
 
+  // Loads only the excerpt (excerpt.hpp) for a command to one resource, or with an empty `resource_id`, for the group's
+  // timer. Loads the whole group if it has no such excerpt.
+  std::optional<failover::Group> load_excerpt(const std::string& group_id, const std::string& resource_id);
+  bool is_excerpt(const std::string& group_id) const { return excerpts_.contains(group_id); }
+
   // Returns a loaded group as it is stored, without unsaved changes.
   const failover::Group& stored(const std::string& group_id) const { return stored_.at(group_id); }
 
@@ -32,6 +38,8 @@ class GroupStore {
   bool save(failover::Group& group);
 
  private:
+  std::optional<failover::Group> load(const std::string& group_id, const std::string* excerpt_for);
+  bool may_have_excerpt(const failover::Group& group, std::uint32_t type);
   void load_resources(failover::Group& group, std::vector<std::string> ids);
   void find_needs(failover::Group& group);
   void find_links(failover::Group& group);
@@ -51,6 +59,7 @@ class GroupStore {
   StoredFaults faults_;  // injected faults; read only to find the locked resources
   std::optional<AddressResources> addresses_;
   std::map<std::string, failover::Group> stored_;
+  std::set<std::string> excerpts_;  // the IDs of the groups of which stored_ has only an excerpt
   // The caller's simulation settings to store with each group, by group ID.
   std::map<std::string, faults::Simulation> commanded_;
 };

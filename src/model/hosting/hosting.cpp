@@ -7,6 +7,7 @@
 #include "base/contains.hpp"
 #include "failover/candidates.hpp"
 #include "failover/running.hpp"
+#include "model/hosting/excerpt.hpp"
 #include "model/hosting/group_history.hpp"
 #include "model/hosting/migration.hpp"
 #include "model/hosting/reconcile.hpp"
@@ -106,9 +107,12 @@ std::optional<Group> Hosting::load(const std::string& group_id) {
   return groups_.load(group_id);
 }
 
-Result<HostedResource> Hosting::load_resource_with_group(const std::string& resource_id) {
+Result<HostedResource> Hosting::load_resource_with_group(const std::string& resource_id, Extent extent) {
   const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id));
-  auto group = row ? load(row->text(value::kGroup)) : std::nullopt;
+  if (!row) return refusal::kResourceGone;
+  if (!has_nodes_) read_nodes();
+  const std::string group_id = row->text(value::kGroup);
+  auto group = extent == Extent::Whole ? groups_.load(group_id) : groups_.load_excerpt(group_id, resource_id);
   for (std::size_t i = 0; group && i < group->resources.size(); ++i)
     if (group->resources[i].id == resource_id) return HostedResource{std::move(*group), i};
   return refusal::kResourceGone;
@@ -152,6 +156,7 @@ void Hosting::advance(Group& group) {
     group.due_ms = until_ms;
   else
     failover::advance(group, world_);
+  if (groups_.is_excerpt(group.id) && !is_plan_conclusive(group, world_)) tx_.retry_without_shortcuts();
   const Outline after(group);  // saving drops the order numbers of simulated resources
   const bool concerns_dependents = groups_.save(group);
   if (const NodeNumber from = before.owner, to = group.place.owner(); loads_ && from != to) {
@@ -223,7 +228,8 @@ void Hosting::foresee_groups(const std::vector<std::string>& entries) {
 }
 
 void Hosting::advance_entry(const std::string& entry) {
-  if (auto group = load(keys::agenda_group(entry)))
+  if (!has_nodes_) read_nodes();
+  if (auto group = groups_.load_excerpt(keys::agenda_group(entry), {}))
     advance(*group);
   else
     tx_.erase(entry);
@@ -280,10 +286,11 @@ void Hosting::set_back(const std::string& group_id) {
 // ---- the agenda -------------------------------------------------------------------------------------------------------
 
 // An event is no command. A program that has configured nothing does not take away the scenario of another one by it.
-void Hosting::look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation) {
+void Hosting::look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation,
+                        const std::vector<std::string>& resources) {
   if (simulation != nullptr && (!has_simulation(row) || !simulation->is_default))
     put_simulation(row, simulation_for(tx_, cluster_id_, group_id, *simulation));
-  agenda_.put(row, group_id, world_.now_ms);
+  agenda_.put(row, group_id, world_.now_ms, resources);
   tx_.write(keys::run_group(cluster_id_, group_id), row);
 }
 
@@ -303,6 +310,15 @@ void Hosting::put_on_agenda(const std::string& group_id) {
 
 void Hosting::put_group_of_on_agenda(const std::string& resource_id) {
   if (const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id))) put_on_agenda(row->text(value::kGroup));
+}
+
+void Hosting::put_resource_on_agenda(const std::string& resource_id) {
+  const auto group_id = tx_.read(keys::run_resource(cluster_id_, resource_id)).value_or(Record{}).text(value::kGroup);
+  auto row = tx_.read(keys::run_group(cluster_id_, group_id));
+  auto busy = row && !is_real(tx_, cluster_id_) ? stored_busy_resources(tx_, cluster_id_, *row) : std::nullopt;
+  if (!busy) return put_on_agenda(group_id);
+  if (!contains(*busy, resource_id)) busy->push_back(resource_id);
+  if (!leaves_looks_to_backlog()) look_soon(group_id, *row, commanded(), *busy);
 }
 
 void Hosting::look_if_waiting(const std::string& group_id) {

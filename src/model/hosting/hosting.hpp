@@ -36,7 +36,11 @@ class Hosting {
 
   // Nothing: there is no such group.
   std::optional<failover::Group> load(const std::string& group_id);
-  Result<HostedResource> load_resource_with_group(const std::string& resource_id);  // refusal::kResourceGone
+  // How much of a resource's group is loaded. An excerpt (excerpt.hpp) serves a start, stop or restart of the resource
+  // on its present owner, and questions about the resource.
+  enum class Extent { Whole, Excerpt };
+  // Fails with refusal::kResourceGone.
+  Result<HostedResource> load_resource_with_group(const std::string& resource_id, Extent extent = Extent::Whole);
 
   // The nodes are read when this or a group is first asked for.
   const failover::World& world();
@@ -69,6 +73,8 @@ class Hosting {
   void put_group_of_on_agenda(const std::string& resource_id);
   void put_waiting_on_agenda();
   void look_if_waiting(const std::string& group_id);  // the same for one group
+  // Has a resource and its dependents re-evaluated, after a change that does not concern the rest of their group.
+  void put_resource_on_agenda(const std::string& resource_id);
 
   // Applies an event to the groups that it concerns. What the transaction has no room for goes to the backlog.
   void raise(GroupEvent event);
@@ -98,7 +104,8 @@ class Hosting {
   bool advance_entries(const std::vector<std::string>& entries);
   void set_back(const std::string& group_id);
   const faults::Simulation* commanded() const { return context_.only_looks ? nullptr : context_.simulation; }
-  void look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation);
+  void look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation,
+                 const std::vector<std::string>& resources = {});
   bool leaves_looks_to_backlog();
   bool apply(GroupEvent& event);
   bool for_each_place(GroupEvent& event);

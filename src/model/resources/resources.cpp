@@ -32,15 +32,16 @@ namespace {
 
 using failover::Group;
 using failover::Resource;
+using Extent = Hosting::Extent;
 
 // A transaction that changes one resource that is there.
 template <class Body>
-Status change_resource(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
+Status change_resource(Context context, const std::string& cluster_id, const std::string& id, Extent extent, Body&& body) {
   Error outcome = Error::None;
   const Status done = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
     Hosting hosting(tx, context, cluster_id);
-    auto member = hosting.load_resource_with_group(id);
+    auto member = hosting.load_resource_with_group(id, extent);
     if (!member) return member.error();
     outcome = body(tx, hosting, *member);
     return is_begun(outcome) ? Error::None : outcome;
@@ -50,8 +51,8 @@ Status change_resource(Context context, const std::string& cluster_id, const std
 
 // The same for a command to the planner, whose answer gets its cause.
 template <class Body>
-Status command_resource(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
-  return change_resource(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
+Status command_resource(Context context, const std::string& cluster_id, const std::string& id, Extent extent, Body&& body) {
+  return change_resource(context, cluster_id, id, extent, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
     const Error answer = body(tx, hosting, member);
     return with_cause(answer, member.group, member.at, hosting.world());
   });
@@ -180,7 +181,8 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
 
 Status online_resource(Context context, const std::string& cluster_id, const std::string& id,
                        const failover::Wish& wish) {
-  return command_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+  const Extent extent = wish.best_node ? Extent::Whole : Extent::Excerpt;
+  return command_resource(context, cluster_id, id, extent, [&](Transaction&, Hosting& hosting, HostedResource& member) {
     const Error refused = failover::start(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
     hosting.advance(member.group);
@@ -190,7 +192,7 @@ Status online_resource(Context context, const std::string& cluster_id, const std
 
 Status offline_resource(Context context, const std::string& cluster_id, const std::string& id,
                         const failover::Wish& wish) {
-  return command_resource(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, Extent::Excerpt, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
     Error refused = member.resource().is_witness ? objection_to_stop_of_witness(tx, cluster_id) : Error::None;
     if (refused == Error::None) refused = failover::stop(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
@@ -200,7 +202,7 @@ Status offline_resource(Context context, const std::string& cluster_id, const st
 }
 
 Status fail_resource(Context context, const std::string& cluster_id, const std::string& id, Error status) {
-  return command_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, Extent::Whole, [&](Transaction&, Hosting& hosting, HostedResource& member) {
     const Error refused = failover::fail(member.group, member.at, status, hosting.world());
     if (refused == Error::None) hosting.advance(member.group);
     return refused;
@@ -208,7 +210,7 @@ Status fail_resource(Context context, const std::string& cluster_id, const std::
 }
 
 Status restart_resource(Context context, const std::string& cluster_id, const std::string& id) {
-  return command_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, Extent::Excerpt, [&](Transaction&, Hosting& hosting, HostedResource& member) {
     const bool was_online = member.resource().state == ResourceState::Online;
     const Error refused = failover::restart(member.group, member.at, hosting.world());
     if (refused != Error::None) return refused;
@@ -227,7 +229,7 @@ Status restart_resource(Context context, const std::string& cluster_id, const st
 // state; the message of GroupMoving. docs/reference/setup-refusals.md has that of the core resources.
 Status change_resource_group(Context context, const std::string& cluster_id, const std::string& id, const std::string& group_id,
                              NewGroup kind) {
-  return change_resource(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
+  return change_resource(context, cluster_id, id, Extent::Whole, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
     const Group& source = member.group;
     const auto target = hosting.load(group_id);
     if (!target) return refusal::kGroupGone;

@@ -14,6 +14,7 @@
 namespace clus::model {
 namespace {
 
+constexpr char kConcernedResources[] = "Resources";
 constexpr std::uint32_t kHighestPriority = 9'999;
 // The longest group name, in bytes, that is used for ordering timers. Only a direct registry write can exceed it.
 constexpr std::size_t kLongestName = 3 * kMaxObjectName;
@@ -63,7 +64,12 @@ void Agenda::renew(const std::string& entry) {
   if (tx_.exists(entry)) tx_.write(entry, Record{});
 }
 
-void Agenda::put(Record& row, const std::string& group_id, std::int64_t due_ms) {
+std::vector<std::string> Agenda::resources_of(const std::string& entry) const {
+  return tx_.read(entry).value_or(Record{}).list(kConcernedResources);
+}
+
+void Agenda::put(Record& row, const std::string& group_id, std::int64_t due_ms,
+                 const std::vector<std::string>& resources) {
   std::string entry;
   if (due_ms != 0) {
     const auto key = tx_.read(keys::reg_group(cluster_id_, group_id));
@@ -71,12 +77,16 @@ void Agenda::put(Record& row, const std::string& group_id, std::int64_t due_ms) 
     const std::uint32_t rank = kHighestPriority - std::min(priority, kHighestPriority);
     entry = keys::agenda_entry(cluster_id_, due_ms, rank, group_id);
     if (key) entry.insert(entry.rfind('/'), rank_among_equals(*key));
+    // The key differs from that of a timer for the whole group, so that setting such a timer always drops the list.
+    if (!resources.empty()) entry.insert(entry.rfind('/'), 1, '+');
   }
   const std::string before = row.text(value::kAgenda);
-  if (entry == before) return;
+  if (entry == before && (entry.empty() || resources.empty() || resources == resources_of(entry))) return;
   if (!before.empty()) tx_.erase(before);
   if (entry.empty()) return row.remove(value::kAgenda);
-  tx_.write(entry, Record{});
+  Record timer;
+  if (!resources.empty()) timer.set_list(kConcernedResources, resources);
+  tx_.write(entry, timer);
   row.set_text(value::kAgenda, entry);
 }
 

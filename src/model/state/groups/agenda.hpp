@@ -3,6 +3,7 @@
 // entry, whose key is kept in the group's run-time row. Entries with equal times are ordered by descending priority,
 // then with the core group first, then by group name.
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,8 +32,11 @@ class Agenda {
   void renew(const std::string& entry);  // rewrites a timer with the current write time, after the clock was set back
 
   // Sets a group's timer to `due_ms`, or cancels the timer if `due_ms` is 0. Records the entry's key in `row`, the
-  // group's run-time row, which the caller must write.
-  void put(Record& row, const std::string& group_id, std::int64_t due_ms);
+  // group's run-time row, which the caller must write. The timer concerns `resources`, or without any, the whole group.
+  void put(Record& row, const std::string& group_id, std::int64_t due_ms,
+           const std::vector<std::string>& resources = {});
+  // Returns the IDs of the resources that a timer concerns, or none if it concerns its whole group.
+  std::vector<std::string> resources_of(const std::string& entry) const;
 
  private:
   std::vector<std::string> first(std::size_t limit) const;
