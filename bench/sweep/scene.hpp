@@ -20,7 +20,7 @@ inline constexpr char kVotes[] = "larger job: the answer depends on the votes of
 inline constexpr char kList[] = "our design: each call reads or rewrites one registry value that lists all N";
 inline constexpr char kGroup[] = "our design: each call plans the whole group of N resources";
 inline constexpr char kNodes[] = "our design: each call reads all N nodes";
-inline constexpr char kDisks[] = "our design: each call reads all N disks, and plans their group";
+inline constexpr char kDisks[] = "our design: each call reads the names of all N disks";
 inline constexpr char kBlock[] = "our design: each call reads who has the addresses of one block, of up to 256";
 inline constexpr char kNames[] = "our design: each call looks for the cluster's names and hosts among those of all N";
 }  // namespace grows

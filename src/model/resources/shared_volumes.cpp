@@ -1,7 +1,7 @@
 #include "model/resources/shared_volumes.hpp"
 
 #include <algorithm>
-#include <set>
+#include <unordered_set>
 
 #include "base/limit.hpp"
 #include "base/text.hpp"
@@ -13,6 +13,7 @@
 #include "model/hosting/settle.hpp"
 #include "model/ground/keys.hpp"
 #include "model/resources/disks.hpp"
+#include "model/state/groups/backlog.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/backup_mode.hpp"
@@ -47,23 +48,21 @@ Error objection(Transaction& tx, Hosting& hosting, const std::string& cluster_id
   if (is_shared_volume(resource)) return Error::ObjectAlreadyExists;
   if (!same_name(resource.text("Type"), kDiskType)) return refusal::kTypeNotSupported;
   if (is_witness(tx, cluster_id, resource.name)) return Error::QuorumResource;
-  const auto group = hosting.load(row.text(value::kGroup));
-  if (!group) return Error::InvalidRequest;
-  if (const std::uint32_t type = type_of_group(tx, cluster_id, group->id); type != kGroupTypeStorage) {
-    const bool serves_a_role = type != kGroupTypeCore && group->resources.size() > 1;
+  const auto member = hosting.load_resource_with_group(resource.name, Hosting::Extent::Excerpt);
+  if (!member) return Error::InvalidRequest;
+  const failover::Group& group = member->group;
+  if (const std::uint32_t type = type_of_group(tx, cluster_id, group.id); type != kGroupTypeStorage) {
+    const bool serves_a_role = type != kGroupTypeCore && group.resources.size() > 1;
     return serves_a_role ? Error::InvalidRequest : Error::NotInAvailableStorage;
   }
   if (!is_online(row)) return Error::ResourceNotOnline;
   if (maintenance_mode(tx, cluster_id, resource.name) != 0) return Error::InvalidRequest;
-  for (std::size_t i = 0; i < group->resources.size(); ++i) {
-    const auto needs = failover::with_needs(*group, i);          // itself among them
-    if (group->resources[i].id == resource.name) {
-      if (needs.size() > 1) return Error::InvalidRequest;
-    } else if (std::any_of(needs.begin(), needs.end(), [&](std::size_t each) { return group->resources[each].id == resource.name; })) {
-      return Error::DependentExists;
-    }
+  for (std::size_t i = 0; i < group.resources.size(); ++i) {
+    const auto needs = failover::with_needs(group, i);          // itself among them
+    if (i == member->at && needs.size() > 1) return Error::InvalidRequest;
+    if (i != member->at && needs.contains(member->at)) return Error::DependentExists;
   }
-  return objection_to_transfer(*group, failover::Group{}, hosting.world());   // the volume gets a new group
+  return objection_to_transfer(group, failover::Group{}, hosting.world());   // the volume gets a new group
 }
 
 bool is_taken(const Disks& disks, const std::string& name, const std::string& but) {
@@ -71,9 +70,10 @@ bool is_taken(const Disks& disks, const std::string& name, const std::string& bu
                      [&](const VirtualDisk& disk) { return disk.resource_id != but && same_name(disk.volume, name); });
 }
 
-std::string free_name(const Disks& disks) {
-  std::set<std::string> taken;
-  for (const VirtualDisk& disk : disks) taken.insert(fold_case(disk.volume));
+std::string free_name(Transaction& tx, const std::string& cluster_id) {
+  std::unordered_set<std::string> taken;
+  for (const auto& [key, disk] : resources_of_types(tx, cluster_id, {kDiskType}))
+    taken.insert(fold_case(disk.text(kSharedVolume)));
   for (std::size_t number = 1;; ++number)
     if (const std::string name = "Volume" + std::to_string(number); !taken.contains(fold_case(name))) return name;
 }
@@ -128,10 +128,11 @@ Status add_shared_volume(Context context, const std::string& cluster_id, const s
     Hosting hosting(tx, context, cluster_id);
     if (const Error error = objection(tx, hosting, cluster_id, resource, row); error != Error::None) return error;
     const std::string storage = row.text(value::kGroup);
-    const auto owner = hosting.load(storage)->place.owner();
+    const Record storage_row = tx.read(keys::run_group(cluster_id, storage)).value_or(Record{});
+    const auto owner = Backlog(tx, cluster_id).place_of(storage, storage_row).owner();
     const auto id = disk_id(tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{}));
     if (!id) return Error::DiskNotCsvCapable;
-    resource.set_text(kSharedVolume, free_name(read_disks(tx, cluster_id)));
+    resource.set_text(kSharedVolume, free_name(tx, cluster_id));
     resource.set_text(kSharedVolumeGuid, volume_guid(*id));
     resource.remove("DriveLetter");
     tx.write(keys::reg_resource(cluster_id, resource_id), resource);
