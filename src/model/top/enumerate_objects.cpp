@@ -1,12 +1,14 @@
 // What groups, resources, resource types and networks have.
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include "base/text.hpp"
 #include "model/top/enumerate.hpp"
 #include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/dependencies/resource_dependents.hpp"
 #include "model/state/nodes/interfaces.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -69,12 +71,16 @@ class Reader {
     return *dependencies_;
   }
 
-  // All in its group.
+  // Returns the direct dependents, in the order of their group.
   std::vector<std::string> dependents(const std::string& resource_id) {
-    const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id));
-    const auto group = row ? object(ObjectKind::Group, row->text(value::kGroup)) : std::nullopt;
-    if (!group) return {};
-    return dependencies().dependents_among(group->list("Contains"), resource_id);
+    const Record row = tx_.read(keys::run_resource(cluster_id_, resource_id)).value_or(Record{});
+    const std::string group_id = row.text(value::kGroup);
+    const std::vector<std::string> found = ResourceDependents(tx_, cluster_id_, group_id).of(resource_id);
+    if (found.size() < 2) return found;
+    const std::set<std::string> wanted(found.begin(), found.end());
+    std::vector<std::string> ordered = object(ObjectKind::Group, group_id).value_or(Record{}).list("Contains");
+    std::erase_if(ordered, [&](const std::string& id) { return !wanted.contains(id); });
+    return ordered;
   }
 
  private:
