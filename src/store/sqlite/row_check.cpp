@@ -1,6 +1,7 @@
 // Detects corruption that SQLite does not notice, such as a changed byte in a key or revision number, by which an
 // object would silently vanish. Compares the rows with the change log, which also has every key as it was written.
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 
@@ -17,11 +18,12 @@ struct Row {
   Revision create_rev = 0;
   std::int64_t version = 0;
 
+  // `changes` is sorted by key.
   bool is_written_by(const Changes& changes) const {
-    return std::any_of(changes.begin(), changes.end(), [this](const Change& change) {
-      return change.key == key && change.after && change.after->create_rev == create_rev &&
-             change.after->version == version;
-    });
+    for (auto at = std::ranges::lower_bound(changes, key, std::less<>(), &Change::key);
+         at != changes.end() && at->key == key; ++at)
+      if (at->after && at->after->create_rev == create_rev && at->after->version == version) return true;
+    return false;
   }
 };
 
@@ -58,8 +60,9 @@ void Reader::compare_with_log() {
       fail(Error::DatabaseCorrupt,
            "The database is damaged: a row is of revision " + std::to_string(revision) + ", which is not known");
     if (entry.blob(0).size() > kLongestBatch) continue;
-    const auto changes = read_batch(entry.blob(0), revision);
+    auto changes = read_batch(entry.blob(0), revision);
     if (!changes) continue;  // a damaged log entry is reported when the history is read
+    std::ranges::sort(*changes, {}, &Change::key);
     for (const Row& row : found)
       if (!row.is_written_by(*changes))
         fail(Error::DatabaseCorrupt,
