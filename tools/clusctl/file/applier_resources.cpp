@@ -104,8 +104,9 @@ void Applier::remove_resources() {
     if (changes) loosen(old, wanted);
     const bool is_torn = leaving.contains(old.name) || std::any_of(old.needs.begin(), old.needs.end(), has_leaving);
     if (old.needs.empty() || (!is_torn && !differs(*wanted, "needs"))) return;
-    const Opened opened(cluster_, Sort::Resource, old.name);
     untied_.insert(&old);
+    if (!wanted) return;  // untied below, once offline: a change to a running resource replans its whole group
+    const Opened opened(cluster_, Sort::Resource, old.name);
     if (SetClusterResourceDependencyExpression(opened.resource(), wide("").c_str()) == ERROR_SUCCESS) return;
     stop(opened);
     check(SetClusterResourceDependencyExpression(opened.resource(), wide("").c_str()));
@@ -113,17 +114,25 @@ void Applier::remove_resources() {
   std::vector<const Object*> gone;
   std::copy_if(left_over_.begin(), left_over_.end(), std::back_inserter(gone),
                [](const Object* each) { return each->sort == Sort::Resource || each->sort == Sort::Volume; });
-  for (const Object* each : gone) {  // begin all stops before waiting, so that they run in parallel
+  std::map<std::string, const Object*> stopping;  // one resource of each group, by the group's name
+  for (const Object* each : gone) {               // begin all stops before waiting, so that they run in parallel
     at(*each);
-    const Handle resource = open_resource(cluster_, each->name);
-    disturb(group_of(resource.resource()));
-    begin_stop(resource);
+    const Opened resource(cluster_, Sort::Resource, each->name);
+    disturb(stopping.try_emplace(group_of(resource.resource()), each).first->first);
+    if (!is_offline(resource) || is_to_be_online(resource)) begin_stop(resource);
+  }
+  for (const auto& [group, resource] : stopping) {
+    at(*resource);
+    wait_for(group);
   }
   for (const Object* each : gone) {
     at(*each);
-    const Handle resource = open_resource(cluster_, each->name);
-    wait_for(group_of(resource.resource()));
-    check(DeleteClusterResource(resource.resource()));
+    if (!each->needs.empty())
+      check(SetClusterResourceDependencyExpression(open_resource(cluster_, each->name).resource(), wide("").c_str()));
+  }
+  for (const Object* each : gone) {
+    at(*each);
+    check(DeleteClusterResource(open_resource(cluster_, each->name).resource()));
   }
 }
 
