@@ -106,7 +106,7 @@ for fault in "${faults[@]}"; do
 done
 [[ $world != places ]] || exit 0
 
-for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake clusnode fuzz src include samples tests scripts exports.def; do
+for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake clusnode fuzz management src include samples tests scripts exports.def; do
   mkdir -p "$tree"
   rm -rf "${tree:?}/$part"
   cp -a "$source/$part" "$tree/$part"
