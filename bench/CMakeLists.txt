@@ -45,6 +45,7 @@ if(WIN32)  # as a COM client
   add_dependencies(bench_wmi clusapi_cim)
 else()
   figure(wmi clusapi clus_cim_engine)
+  add_dependencies(bench_wmi clusapi_cim)  # for tenfold.py
 endif()
 
 # Starts itself as the other process.

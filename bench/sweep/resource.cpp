@@ -104,8 +104,7 @@ void fan_of_resources(Scene& s) {
   SetClusterResourceDependencyExpression(one, u"");
   s.each("all depend on one", [&](int i) { return AddClusterResourceDependency(all[i], one); });
   s.once("list what needs it", [&] { return list_ties(s, one); });
-  s.each(
-      "OnlineClusterResource", [&](int i) { return OnlineClusterResource(all[i]); }, grows::kGroup);
+  s.each("OnlineClusterResource", [&](int i) { return OnlineClusterResource(all[i]); });
   s.once("stop the one, and all follow", [&] { return OfflineClusterResource(one); });
   HGROUP other = CreateClusterGroup(s.cluster, u"Other");
   MoveClusterGroup(other, s.nodes[1]);
