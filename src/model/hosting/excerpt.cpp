@@ -32,17 +32,18 @@ class ExcerptChoice {
         graph_(tx, cluster_id, kResourceDependencies),
         dependents_(tx, cluster_id, group_id) {}
 
-  // Returns a resource with those of its direct and indirect providers that its start would change.
-  Ids changed_by_start(const std::string& id) const {
+  // Appends to `changing` a resource, and those of its direct and indirect providers that its start would change.
+  // Returns whether the group has more than the resource and all its providers.
+  bool list_changed_by_start(const std::string& id, Ids& changing) const {
     IdSet needed{id};
     add_providers(needed);
-    Ids changed;
-    std::ranges::copy_if(needed, std::back_inserter(changed), [&](const std::string& each) {
+    if (needed.size() >= members_.size()) return false;
+    std::ranges::copy_if(needed, std::back_inserter(changing), [&](const std::string& each) {
       if (each == id) return true;
       const Record row = row_of(each);
       return resource_state(row) != ResourceState::Online || row.number(value::kWanted) == 0;
     });
-    return changed;
+    return true;
   }
 
   // Adds resources with their direct and indirect dependents. Returns whether the group has other resources.
@@ -156,7 +157,7 @@ std::optional<Ids> choose_excerpt(Transaction& tx, const std::string& cluster_id
   if (!changing || (changing->empty() && resource_id.empty())) return std::nullopt;
   const std::string first = resource_id.empty() ? changing->front() : resource_id;
   ExcerptChoice choice(tx, cluster_id, group.id, members);
-  if (!resource_id.empty()) std::ranges::move(choice.changed_by_start(resource_id), std::back_inserter(*changing));
+  if (!resource_id.empty() && !choice.list_changed_by_start(resource_id, *changing)) return std::nullopt;
   const bool are_all_online = noted_state(row) == GroupState::Online && group.online_since_ms != 0;
   if (!choice.add_changing(*std::move(changing)) || !choice.add_samples(first, are_all_online)) return std::nullopt;
   Ids ids = choice.with_providers();
