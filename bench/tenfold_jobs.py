@@ -70,7 +70,7 @@ class Scene(contextlib.ExitStack):
     def groups(self) -> list[Any]:
         return [self.opened("Group", name) for name in self.names("G")]
 
-    def call(self, function: Callable[[Any], int], handles: Iterable[Any]) -> None:
+    def call(self, function: Callable[[Any], Any], handles: Iterable[Any]) -> None:
         """Measures one call for each handle."""
         with self.timed():
             for handle in handles:

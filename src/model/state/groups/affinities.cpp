@@ -44,9 +44,9 @@ Terms Affinities::classes_of(const std::string& group_id) {
 }
 
 Peers& Affinities::track(std::map<std::string, Peers>& tracked, const std::string& name,
-                         std::vector<std::string> groups) {
+                         const std::vector<std::string>& groups) {
   (void)tx_.changed_since(followed_until_);
-  Peers& peers = tracked.try_emplace(name, tx_, cluster_id_, std::move(groups)).first->second;
+  Peers& peers = tracked.try_emplace(name, tx_, cluster_id_, groups).first->second;
   for (const std::string& id : peers.groups()) peers_by_group_.emplace(id, &peers);
   return peers;
 }
@@ -61,7 +61,7 @@ Peers& Affinities::peers_in_class(const std::string& name) {
   std::vector<std::string> groups;
   for (auto& [key, group] : tx_.find(indexes::kGroupsByClass, cluster_id_, {name}))
     groups.push_back(std::move(group.name));
-  return track(peers_by_class_, name, std::move(groups));
+  return track(peers_by_class_, name, groups);
 }
 
 std::vector<Peers*> Affinities::peers_of(const std::string& group_id) {

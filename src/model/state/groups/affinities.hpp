@@ -43,7 +43,7 @@ class Affinities {
   Terms classes_of(const std::string& group_id);
   Peers& peers_in_rule(const Rule& rule);
   Peers& peers_in_class(const std::string& name);
-  Peers& track(std::map<std::string, Peers>& tracked, const std::string& name, std::vector<std::string> groups);
+  Peers& track(std::map<std::string, Peers>& tracked, const std::string& name, const std::vector<std::string>& groups);
   std::vector<Peers*> peers_of(const std::string& group_id);
   void follow_writes();
   std::map<failover::NodeNumber, std::string> domains();
