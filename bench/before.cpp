@@ -15,6 +15,7 @@ using namespace clus::bench;
 namespace {
 
 constexpr int kManyNodes = 64;
+constexpr PCWSTR kPlainType = u"Plain";  // unlike a standard type, it starts without private properties
 
 #define FUNCTION(name) reinterpret_cast<decltype(&::name)>(dlsym(library_, #name))
 
@@ -34,6 +35,8 @@ void* load(const std::filesystem::path& file) {
 class Build {
  public:
   explicit Build(const std::filesystem::path& file) : library_(prepare_and_load(file)) {
+    needed(FUNCTION(CreateClusterResourceType)(cluster_, kPlainType, kPlainType, u"plain.dll", 5'000, 60'000) ==
+           ERROR_SUCCESS);
     for (int i = 0; i < 100; ++i) groups_.push_back(add_group("Group " + std::to_string(i)));
     open_session();
   }
@@ -98,7 +101,8 @@ class Build {
     while (state.KeepRunning()) {
       needed(request(session_, "Large", "node down", R"({"node": "LargeN32"})", nullptr) == ERROR_SUCCESS);
       state.PauseTiming();
-      needed(request(session_, "Large", "node up", R"({"node": "LargeN32"})", nullptr) == ERROR_SUCCESS);
+      needed(request(session_, "Large", "node up", R"({"node": "LargeN32", "clearQuarantine": true})", nullptr) ==
+             ERROR_SUCCESS);
       state.ResumeTiming();
     }
   }
@@ -136,7 +140,7 @@ class Build {
     HGROUP group = needed(FUNCTION(CreateClusterGroup)(cluster_, wide(name).c_str()));
     for (int i = 0; i < 10; ++i) {
       const Text resource = wide(name + " resource " + std::to_string(i));
-      needed(FUNCTION(CreateClusterResource)(group, resource.c_str(), u"Generic Application", 0));
+      needed(FUNCTION(CreateClusterResource)(group, resource.c_str(), kPlainType, 0));
     }
     needed(FUNCTION(OnlineClusterGroup)(group, nodes_[0]) == ERROR_SUCCESS);
     return group;
