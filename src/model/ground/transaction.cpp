@@ -9,6 +9,7 @@
 #include "base/limit.hpp"
 #include "base/log.hpp"
 #include "base/log_batch.hpp"
+#include "base/log_stamp.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/turn.hpp"
 #include "store/library_mark.hpp"
@@ -38,6 +39,11 @@ Error left_in_doubt(Error why) {
 
 // Thrown by a read that finds the scopes moved: what the body goes by does not hold any more, and it is run again.
 struct Transaction::Moved {};
+
+void Transaction::retry_without_shortcuts() {
+  context_.takes_shortcuts = false;
+  throw Moved{};
+}
 
 // What has been read at this revision is true together with all that was read before, once it is rewound.
 Status Transaction::stay(store::Revision revision) {
@@ -190,6 +196,26 @@ std::vector<std::string> Transaction::first_keys(const std::string& from, const 
   return keys;
 }
 
+std::vector<std::string> Transaction::first_current_keys(const std::string& from, const std::string& end,
+                                                         std::size_t limit) {
+  const auto is_enough = [&](std::size_t count) { return limit != 0 && count >= limit; };
+  std::vector<std::string> keys;
+  for (std::string next = from; !is_enough(keys.size());) {
+    std::vector<std::string> page = first_keys(next, end, limit);
+    const bool has_more = is_enough(page.size());
+    if (has_more) next = page.back() + '\0';
+    for (std::string& key : page)
+      if (!writes_.contains(key) && !erased(key)) keys.push_back(std::move(key));
+    if (!has_more) break;
+  }
+  const std::size_t stored = keys.size();
+  for (auto own = writes_.lower_bound(from); own != writes_.end() && own->first < end; ++own)
+    if (own->second) keys.push_back(own->first);
+  std::inplace_merge(keys.begin(), keys.begin() + static_cast<std::ptrdiff_t>(stored), keys.end());
+  if (is_enough(keys.size())) keys.resize(limit);
+  return keys;
+}
+
 // Whether there is a key that begins so.
 bool Transaction::any(const std::string& prefix) {
   if (error_ != Error::None) return false;
@@ -225,6 +251,11 @@ std::optional<std::vector<std::string>> Transaction::changed_below(const std::st
   return keys;
 }
 
+std::span<const std::string> Transaction::changed_since(std::optional<std::size_t>& position) {
+  if (!changes_) changes_.emplace();
+  return std::span(*changes_).subspan(std::exchange(position, changes_->size()).value_or(changes_->size()));
+}
+
 // What is stored and what this transaction has written, both in order.
 Rows Transaction::list(const std::string& prefix) {
   Rows records;
@@ -252,6 +283,7 @@ Rows Transaction::list(const std::string& prefix) {
 void Transaction::put(const std::string& key, std::optional<std::string> bytes) {
   bytes_written_ += key.size() + (bytes ? bytes->size() : 0);
   writes_[key] = std::move(bytes);
+  if (changes_) changes_->push_back(key);
   scans_of_writes_.clear();
 }
 
@@ -260,6 +292,7 @@ void Transaction::erase(const std::string& key) { put(key, std::nullopt); }
 
 void Transaction::erase_all(const std::string& prefix) {
   scans_of_writes_.clear();
+  if (changes_) changes_->push_back(prefix);
   auto first = writes_.lower_bound(prefix), last = first;
   while (last != writes_.end() && last->first.starts_with(prefix)) ++last;
   writes_.erase(first, last);
@@ -486,6 +519,7 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
       result = body(transaction);
       if (result && transaction.has_changes()) transaction.keep_indexes(has_room);
     } catch (const Moved&) {
+      context.takes_shortcuts = transaction.context_.takes_shortcuts;
       continue;
     }
     if (transaction.error_ != Error::None) return transaction.error_;
@@ -505,7 +539,10 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
     turn.ticket_is_erased();
     std::optional<log::Batch> batch;
     if (transaction.lines_.size() > 1) batch.emplace();
-    for (const Line& line : transaction.lines_) (line.warns ? log::warning : log::info)(line.text);
+    for (const Line& line : transaction.lines_) {
+      if (line.clock_offset_ms) log::set_clock_offset(*line.clock_offset_ms);
+      (line.warns ? log::warning : log::info)(line.text);
+    }
     return result;
   }
   return Error::Busy;

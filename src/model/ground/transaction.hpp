@@ -61,6 +61,9 @@ struct Context {
 
   // The test kit is staging a cluster, which may have more than a program can create: see docs/reference/apply.md.
   bool is_staging = false;
+
+  // A body may read only what usually matters: see Transaction::retry_without_shortcuts().
+  bool takes_shortcuts = true;
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.
@@ -74,6 +77,8 @@ class Transaction {
   std::optional<Record> read(const std::string& key);
   Rows list(const std::string& prefix);   // ordered by key
   std::vector<std::string> first_keys(const std::string& from, const std::string& end, std::size_t limit);   // in order
+  // Like first_keys(), but includes this transaction's writes and erasures.
+  std::vector<std::string> first_current_keys(const std::string& from, const std::string& end, std::size_t limit);
   bool any(const std::string& prefix);
   store::Revision created(const std::string& key);   // the revision at which a key that is stored came to be; 0: it is not
 
@@ -91,6 +96,10 @@ class Transaction {
 
   // The keys below a prefix that this transaction has written or erased; nothing if it has erased by a prefix there.
   std::optional<std::vector<std::string>> changed_below(const std::string& prefix) const;
+
+  // Returns the keys and prefixes that were written or erased since the last call with this `position`, so that a cache
+  // can follow the transaction. The first call returns none. The result is valid until the next write.
+  std::span<const std::string> changed_since(std::optional<std::size_t>& position);
 
   // What is going to be read one by one is read at once.
   void foresee(const std::vector<std::string>& keys);
@@ -129,9 +138,18 @@ class Transaction {
   // it again: it need not be durable by itself.
   void leave_durability_to_later() { durable_ = has_parts_; }
 
+  // Discards what the body has done, and runs the body again with Context::takes_shortcuts off in context().
+  [[noreturn]] void retry_without_shortcuts();
+
   // Writes a line to the log once this transaction is committed, and so once only.
-  void log_when_done(std::string line) { lines_.push_back({false, std::move(line)}); }
-  void warn_when_done(std::string line) { lines_.push_back({true, std::move(line)}); }
+  void log_when_done(std::string line) { lines_.push_back({false, std::move(line), clock_offset_ms_}); }
+  void warn_when_done(std::string line) { lines_.push_back({true, std::move(line), clock_offset_ms_}); }
+
+  // Dates the following writes and log lines at `now_ms`, for a body that advances the test clock to `offset_ms`.
+  void follow_test_clock(Millis now_ms, Millis offset_ms) {
+    now_ = now_ms;
+    clock_offset_ms_ = offset_ms;
+  }
 
  private:
   using Body = std::function<Status(Transaction&)>;
@@ -148,7 +166,7 @@ class Transaction {
   enum class Outcome { Done, Moved };
   struct Seq { std::string key; store::Revision mod_rev = 0; };
 
-  struct Line { bool warns = false; std::string text; };
+  struct Line { bool warns = false; std::string text; std::optional<Millis> clock_offset_ms; };
 
   struct Row { std::string_view value; store::Revision create_rev = 0, mod_rev = 0; };   // a null value: the key is missing
 
@@ -197,6 +215,7 @@ class Transaction {
   Context context_;
   Purpose purpose_;
   std::int64_t now_;                                           // when all that it writes is written
+  std::optional<Millis> clock_offset_ms_;                      // set by follow_test_clock()
   std::vector<std::string> scopes_;
   std::vector<Seq> seqs_;
   std::map<std::string, store::Revision> relied_on_;
@@ -209,6 +228,7 @@ class Transaction {
   std::map<std::string, std::vector<store::Kv>> foreseen_prefixes_;
   std::map<std::string, std::optional<std::string>> writes_;   // nullopt: erased
   std::set<std::string> erased_prefixes_;                      // none of which begins with another
+  std::optional<std::vector<std::string>> changes_;            // recorded from the first changed_since() on
   std::vector<store::Op> ahead_;
   std::map<std::string, KeysByTerm> scans_, scans_of_writes_;  // by the prefix of an index's entries
   std::vector<store::Op> index_ops_;

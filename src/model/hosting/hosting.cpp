@@ -8,6 +8,7 @@
 #include "base/numbers.hpp"
 #include "failover/candidates.hpp"
 #include "failover/running.hpp"
+#include "model/hosting/excerpt.hpp"
 #include "model/hosting/group_history.hpp"
 #include "model/hosting/migration.hpp"
 #include "model/hosting/reconcile.hpp"
@@ -65,6 +66,7 @@ Hosting::Hosting(Transaction& tx, Context context, const std::string& cluster_id
   world_.utc_offset_ms = [clock = &context.clock] { return clock->utc_offset(); };
   world_.load = [this](NodeNumber node) { return load_of(node); };
   world_.rank = [this](const Group& group, std::vector<NodeNumber> nodes) {
+    if (nodes.empty()) return nodes;
     return failover::ranked(affinities_.of(group.id), std::move(nodes));
   };
   world_.start_order = [this](const Group& group) {
@@ -107,9 +109,12 @@ std::optional<Group> Hosting::load(const std::string& group_id) {
   return groups_.load(group_id);
 }
 
-Result<HostedResource> Hosting::load_resource_with_group(const std::string& resource_id) {
+Result<HostedResource> Hosting::load_resource_with_group(const std::string& resource_id, Extent extent) {
   const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id));
-  auto group = row ? load(row->text(value::kGroup)) : std::nullopt;
+  if (!row) return refusal::kResourceGone;
+  if (!has_nodes_) read_nodes();
+  const std::string group_id = row->text(value::kGroup);
+  auto group = extent == Extent::Whole ? groups_.load(group_id) : groups_.load_excerpt(group_id, resource_id);
   for (std::size_t i = 0; group && i < group->resources.size(); ++i)
     if (group->resources[i].id == resource_id) return HostedResource{std::move(*group), i};
   return refusal::kResourceGone;
@@ -154,6 +159,7 @@ void Hosting::advance(Group& group) {
     group.due_ms = until_ms;
   else
     failover::advance(group, world_);
+  if (groups_.is_excerpt(group.id) && !is_plan_conclusive(group, world_)) tx_.retry_without_shortcuts();
   const Outline after(group);  // saving drops the order numbers of simulated resources
   const bool concerns_dependents = groups_.save(group);
   if (const NodeNumber from = before.owner, to = group.place.owner(); loads_ && from != to) {
@@ -184,8 +190,10 @@ Status Hosting::withdraw(HostedResource hosted, failover::NodeNumber to) {
 
 // Those who wait for it to come to a node, or to leave one.
 void Hosting::tell_related(const Outline& before, const Group& group) {
-  if (before.owner != group.place.owner() || before.is_active != failover::is_active(group))
-    for (const std::string& other : affinities_.related_to(group.id)) look_if_waiting(other);
+  if (before.owner == group.place.owner() && before.is_active == failover::is_active(group)) return;
+  // Without quorum no group can start, and its return wakes them all.
+  if (std::ranges::none_of(world_.nodes, &failover::Node::up)) return;
+  affinities_.wake_related(group.id, [this](const std::string& other) { look_if_waiting(other); });
 }
 
 // Some resources mean something to the whole cluster: its name comes into effect when it is online, and the witness votes
@@ -224,7 +232,8 @@ void Hosting::foresee_groups(const std::vector<std::string>& entries) {
 }
 
 void Hosting::advance_entry(const std::string& entry) {
-  if (auto group = load(keys::agenda_group(entry)))
+  if (!has_nodes_) read_nodes();
+  if (auto group = groups_.load_excerpt(keys::agenda_group(entry), {}))
     advance(*group);
   else
     tx_.erase(entry);
@@ -281,10 +290,11 @@ void Hosting::set_back(const std::string& group_id) {
 // ---- the agenda -------------------------------------------------------------------------------------------------------
 
 // An event is no command. A program that has configured nothing does not take away the scenario of another one by it.
-void Hosting::look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation) {
+void Hosting::look_soon(const std::string& group_id, Record& row, const faults::Simulation* simulation,
+                        const std::vector<std::string>& resources) {
   if (simulation != nullptr && (!has_simulation(row) || !simulation->is_default))
     put_simulation(row, simulation_for(tx_, cluster_id_, group_id, *simulation));
-  agenda_.put(row, group_id, world_.now_ms);
+  agenda_.put(row, group_id, world_.now_ms, resources);
   tx_.write(keys::run_group(cluster_id_, group_id), row);
 }
 
@@ -304,6 +314,15 @@ void Hosting::put_on_agenda(const std::string& group_id) {
 
 void Hosting::put_group_of_on_agenda(const std::string& resource_id) {
   if (const auto row = tx_.read(keys::run_resource(cluster_id_, resource_id))) put_on_agenda(row->text(value::kGroup));
+}
+
+void Hosting::put_resource_on_agenda(const std::string& resource_id) {
+  const auto group_id = tx_.read(keys::run_resource(cluster_id_, resource_id)).value_or(Record{}).text(value::kGroup);
+  auto row = tx_.read(keys::run_group(cluster_id_, group_id));
+  auto busy = row && !is_real(tx_, cluster_id_) ? stored_busy_resources(tx_, cluster_id_, *row) : std::nullopt;
+  if (!busy) return put_on_agenda(group_id);
+  if (!contains(*busy, resource_id)) busy->push_back(resource_id);
+  if (!leaves_looks_to_backlog()) look_soon(group_id, *row, commanded(), *busy);
 }
 
 void Hosting::look_if_waiting(const std::string& group_id) {
