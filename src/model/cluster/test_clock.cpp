@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <shared_mutex>
+#include <utility>
 
 #include "base/cause.hpp"
 #include "base/log_stamp.hpp"
@@ -56,7 +57,7 @@ Result<ClockStep> step_clock(Context context, const std::vector<std::string>& cl
                              int stops_before) {
   std::vector<std::string> scopes{std::string(keys::kSeq)};
   for (const std::string& id : clusters) scopes.push_back(keys::seq(id));
-  const int most_stops =
+  int next_most_stops =
       stops_before < kSingleClockSteps ? 1 : std::min(kStopsInOneCommit, kMostClockSteps - stops_before);
   ClockStep step;
   const Status done = run(context, scopes, [&](Transaction& tx) -> Status {
@@ -65,6 +66,8 @@ Result<ClockStep> step_clock(Context context, const std::vector<std::string>& cl
     if (most_ms > kMostAdvance_ms - before_ms)
       return cause::keep(Error::InvalidParameter, "The clock can be advanced by at most 100 years in all.");
     step = {};
+    // Halve the work after each conflict, so that a busy writer cannot starve the advance.
+    const int most_stops = std::exchange(next_most_stops, std::max(next_most_stops / 2, 1));
     // Write nothing if a cluster was destroyed meanwhile: the commit would recreate its sequence key.
     if (!std::ranges::all_of(clusters, [&](const std::string& id) { return tx.exists(keys::cluster(id)); })) return {};
     const Millis now_ms = context.clock.now();

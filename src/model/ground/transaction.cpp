@@ -200,9 +200,11 @@ std::vector<std::string> Transaction::first_current_keys(const std::string& from
                                                          std::size_t limit) {
   const auto is_enough = [&](std::size_t count) { return limit != 0 && count >= limit; };
   std::vector<std::string> keys;
+  // Each of this transaction's writes can hide a stored key.
+  const auto written = static_cast<std::size_t>(std::distance(writes_.lower_bound(from), writes_.lower_bound(std::max(from, end))));
   for (std::string next = from; !is_enough(keys.size());) {
-    std::vector<std::string> page = first_keys(next, end, limit);
-    const bool has_more = is_enough(page.size());
+    std::vector<std::string> page = first_keys(next, end, limit == 0 ? 0 : limit + written);
+    const bool has_more = limit != 0 && page.size() >= limit + written;
     if (has_more) next = page.back() + '\0';
     for (std::string& key : page)
       if (!writes_.contains(key) && !erased(key)) keys.push_back(std::move(key));
