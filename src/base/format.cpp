@@ -41,7 +41,7 @@ std::string utc_text(std::int64_t unix_us, std::string_view pattern, std::size_t
   parts.tm_hour = static_cast<int>(clock.hours().count());
   parts.tm_min = static_cast<int>(clock.minutes().count());
   parts.tm_sec = static_cast<int>(clock.seconds().count());
-  const std::string text = fmt::format(fmt::runtime("{:" + std::string(pattern) + '}'), parts);
+  std::string text = fmt::format(fmt::runtime("{:" + std::string(pattern) + '}'), parts);
   if (fraction_digits == 0) return text;
   return text + fmt::format(".{:06}", clock.subseconds().count()).substr(0, fraction_digits + 1);
 }

@@ -58,7 +58,7 @@ bool begins_with_home(std::string_view path) { return path.substr(0, path.find_f
 }  // namespace
 
 std::optional<std::string> path_as_meant(const std::string& written, const Environment& environment) {
-  const std::string path(without_line_end(written));
+  std::string path(without_line_end(written));
   if (!begins_with_home(path)) return path;
   return environment.home ? std::optional(*environment.home + path.substr(1)) : std::nullopt;
 }

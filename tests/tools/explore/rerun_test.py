@@ -116,7 +116,8 @@ class Kills(Explored):
 
     def test_a_duplicate_with_a_generated_name_is_found(self):
         (self.folder / "script").write_text('rerun_installer && clusctl group create "Job-$$-$(date +%N)"')
-        self.assertRegex(" ".join(self.finding("--only=twice", "--", "sh", "script")["details"]), r"\d+ objects instead of")
+        found = self.finding("--only=twice", "--", "sh", "script")
+        self.assertRegex(" ".join(found["details"]), r"\d+ objects instead of")
 
     def test_the_check_and_the_failure_text_judge_the_second_run(self):
         check = "--check=clusctl group show Shop"
