@@ -13,7 +13,8 @@ from interface_lab import INVALID, Requests
 
 GENERATOR = pathlib.Path(__file__).resolve().parents[2] / "tools/write-test-interface"
 REFERENCE = subprocess.check_output([sys.executable, "-X", "utf8", GENERATOR, "--print"], encoding="utf-8")
-KEYS_OF_COMPUTER = "`domain` `release` `feature` `power` `adapters` `disks` `processors` `memoryMb` `features`"
+KEYS_OF_COMPUTER = ("`domain` `release` `feature` `power` `membership` `adapters` `disks` "
+                    "`processors` `memoryMb` `features`")
 
 # By the phrase of the refusal: a value of that type, and values of other types.
 FLAG, NUMBER, LARGE, CODE = "true or false", "0 to 4294967295", "not negative", "a number or a name"
