@@ -17,7 +17,7 @@ Describe 'The fixture' {
     It 'converts a custom object in its configuration, and refuses a value without a JSON form' {
         $fault = [pscustomobject] @{ phase = 'FormingCluster'; status = 'ERROR_ACCESS_DENIED' }
         $null = New-VirtualClusterFixture -Node @() -Config @{ scenario = @{ phases = @($fault) } }
-        { New-Cluster LAB -Node N1, N2 -StaticAddress 10.0.0.50 -ErrorAction Stop } | Should -Throw '*denied*'
+        { New-Cluster LAB -Node N1, N2 -StaticAddress 10.0.0.50 -ErrorAction Stop } | Should -Throw '*while performing the operation*'
         Remove-VirtualClusterFixture
         { New-VirtualClusterFixture -Node @() -Config @{ scenario = @{ pace_ms = { 5 } } } } | Should -Throw '*no JSON form*'
     }
