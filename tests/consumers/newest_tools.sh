@@ -13,16 +13,17 @@ install_newest() {
 }
 # CMake has a prefix of its own, because its dependencies would hold OpenSSL back. spdlog brings the fmt that fits it.
 install_newest cmake cmake
-install_newest compiler gxx libboost-headers spdlog nlohmann_json zlib cli11 openssl gtest libsystemd
+install_newest compiler gxx libboost-headers spdlog nlohmann_json zlib cli11 openssl gtest
 
 # conda-forge lacks these dependencies of clusnode, or ties them to an older OpenSSL. The compiler gets links to the
 # system's, because /usr/include would hide its own C library.
 rm -rf "$work"
 mkdir -p "$work"/system/{include,lib}
-ln -s /usr/include/{libmnl,nghttp2,protozero} "$work/system/include"
-ln -s "/usr/lib/$(gcc -print-multiarch)"/{libmnl.so,libnghttp2.a} "$work/system/lib"
+ln -s /usr/include/{libmnl,nghttp2,protozero,systemd} "$work/system/include"
+ln -s "/usr/lib/$(gcc -print-multiarch)"/{libmnl.so,libnghttp2.a,libsystemd.so} "$work/system/lib"
 
 export PATH=$tools/compiler/bin:$tools/cmake/bin:$PATH CC=gcc CXX=g++ CXXFLAGS=-Werror=deprecated-declarations
+export LDFLAGS=-Wl,--allow-shlib-undefined  # this linker does not look for the libraries that the system's libsystemd needs
 export CMAKE_PREFIX_PATH=$tools/compiler:$work/system
 cmake -S . -B "$work/build" -DCLUSAPI_TESTS=OFF -DFETCHCONTENT_FULLY_DISCONNECTED=ON | tee "$work/configured"
 grep -q 'builds: .*the network module, clusnode' "$work/configured" || { echo "FAILED: a part was left out"; exit 1; }
