@@ -269,7 +269,7 @@ class PowerShell(Explored):
 
     def test_a_skipped_step(self):
         found = self.finding("--instant", "--", *self.command, "skips")
-        self.assertRegex(found["id"], r"^wrong-result:Add-ClusterGroup:installer.ps1:\d+$")
+        self.assertRegex(found["id"], r"^wrong-result:New-Cluster:installer.ps1:\d+$")
         self.assertIn('At the end, group "Shop" in C1 is missing instead of present.', found["details"])
 
 

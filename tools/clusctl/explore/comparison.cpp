@@ -34,7 +34,7 @@ bool is_routine(const std::string& name) {
 }
 
 // Returns whether the call is a step of a cmdlet or WMI method that creates a cluster or adds a node. Those also add
-// registry keys, such as those of sites, that on Windows the cluster service adds by itself, so no script would complete them.
+// sites and the Storage Qos Resource. On Windows the cluster service adds these, so no script would complete them.
 bool is_in_setup_command(const CallSite& site) {
   constexpr std::string_view kCommands[] = {"New-Cluster", "Add-ClusterNode", "MSCluster_Cluster.CreateCluster",
                                             "MSCluster_Cluster.CreateClusterEx", "MSCluster_Cluster.AddNode"};
@@ -214,7 +214,8 @@ class Comparison {
       case Impact::ChangesStates:
         return fact.kind != "state" && usual_.seen.has_made_changes;
       case Impact::Rerun:
-        return !is_owner && (fact.kind != "hash" || !is_in_setup_command(trial_.site));
+        if (!is_in_setup_command(trial_.site)) return !is_owner;
+        return !is_owner && fact.kind != "hash" && subject.find("\"Storage Qos Resource\"") == std::string::npos;
       default:
         return true;
     }
