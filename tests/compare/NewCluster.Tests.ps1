@@ -24,12 +24,14 @@ Describe 'the job on a free computer' {
         'CreateCluster.call.reports 300 to 302.False', 'core resources.IP Address.is core.True'
         'IP Address.removal.dependencies: 0, move: 0, deletion: 0', 'read before the move.OwnerNode follows.True'
         'for each node.group.moves.True', 'for each node.dependent.after the move.state 2', 'offline witness.call.result.0'
+        'com-apartment.call.result.0', 'early-add.at once.result.0', 'closed-cluster-handle.call.result.0'
+        'wmi-flags.call.result.ExecQuery 0, Get 0', 'callback returns FALSE.call.result.0'
     ) { $recording | Should -Match $_ }
 
     It 'provokes the error <Code> by <Cause>' -ForEach @(
         @{ Cause = 'unreachable computer'; Code = 53 }, @{ Cause = 'account in a workgroup'; Code = 1355 }
         @{ Cause = 'address in no subnet'; Code = 5894 }, @{ Cause = 'node of a cluster'; Code = 5065 }
-        @{ Cause = 'address without an access point'; Code = 87 }
+        @{ Cause = 'address without an access point'; Code = 87 }, @{ Cause = 'leased address without an access point'; Code = 87 }
     ) {
         $recording -split '\r?\n' -match "setup: $Cause\tcall\tresult" | Should -BeLike "*`t$Code"
     }
@@ -41,6 +43,20 @@ Describe 'the job on a free computer' {
         $created | Should -Not -BeNullOrEmpty
         $done.Calls -match ' DestroyCluster\(.* = 0' | Should -HaveCount $created.Count
     }
+}
+
+# Each probe of a rule must provoke that rule, so it fails if Windows' part is played in strict mode.
+Describe 'the job on a single computer that enforces the rules of strict mode' {
+    BeforeAll {
+        $done = Invoke-UnderWine $job strict, -DisposableComputer '--strict --from computers.json --as CMP-NODE'
+        $done.Status | Should -Be 1 -Because $done.Text
+        $recording = Get-Content -Raw "$TestDrive/strict/system.tsv"
+    }
+
+    It 'records <_>' -ForEach @(
+        'com-apartment.call.result.-2147221008', 'early-add.at once.result.5041', 'early-add.after 30 seconds.result.53'
+        'closed-cluster-handle.call.result.6', 'wmi-flags.call.result.ExecQuery 80041008, Get 80041008'
+    ) { $recording | Should -Match $_ }
 }
 
 Describe 'the job elsewhere' {

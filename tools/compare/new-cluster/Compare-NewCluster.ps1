@@ -49,7 +49,7 @@ try {
 
     "Left: this computer's $($recording.Source) cluster. Right: the simulation."
     Compare-Recording (Read-Recording "$Folder/system.tsv") (Read-Recording "$Folder/simulated.tsv") | Write-Report 'same', 'differs'
-    if (-not $SecondComputer) { $OutOfReach['the phases of several nodes; OwnerNode of a kept group; one alternative for each node'] = '-SecondComputer' }
+    if (-not $SecondComputer) { $OutOfReach['the phases of several nodes; OwnerNode of a kept group; one alternative for each node; an early addition that can succeed'] = '-SecondComputer' }
     if (-not ($SecondComputer -and $WitnessShare)) { $OutOfReach['an offline witness'] = '-SecondComputer and -WitnessShare' }
     foreach ($each in $OutOfReach.GetEnumerator()) { "Not tried: $($each.Key). That needs $($each.Value)." }
     exit $ReportStatus

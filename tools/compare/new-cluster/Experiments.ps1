@@ -22,8 +22,9 @@ $WrongResources = [ordered] @{
     'singleton: Cloud Witness' = @{ Type = 'Cloud Witness'; Twice = $true }
 }
 
+$NoComputer = 'CMP-NO-SUCH-PC.invalid'
 $WrongClusters = [ordered] @{
-    'setup: unreachable computer' = @{ Node = 'CMP-NO-SUCH-PC.invalid' }
+    'setup: unreachable computer' = @{ Node = $NoComputer }
     'setup: account in a workgroup' = @{ AccessPoint = $AccessPoint.Directory; Address = '198.51.100.10/24' }
     'setup: address in no subnet' = @{ AccessPoint = $AccessPoint.Dns; Address = '198.51.100.10/24' }
     'setup: link-local address' = @{ AccessPoint = $AccessPoint.Dns; Address = 'fe80::10/64' }
@@ -155,12 +156,31 @@ function Add-OfflineWitness([hashtable] $Recording, [object] $Own, [string] $Sha
     Add-Fact $Recording 'offline witness' 'nodes' 'DynamicWeight' "$((Get-OwnObject 'node').DynamicWeight | Sort-Object)"
 }
 
+# Without a second computer, the addition fails either way. Another error after the wait then shows that the wait matters.
+function Add-EarlyNode([hashtable] $Recording, [object] $Own, [string] $Computer) {
+    $status = $Own.AddNode($Computer).Status
+    Add-Fact $Recording 'early-add' 'at once' 'result' $status
+    if (-not $status) { return }
+    Start-Sleep 30
+    Add-Fact $Recording 'early-add' 'after 30 seconds' 'result' $Own.AddNode($Computer).Status
+}
+
+# Records what a program prints, or its exit status if it has crashed.
+function Add-Program([hashtable] $Recording, [string] $Probe, [string[]] $CommandLine, [int] $Seconds) {
+    $run = Invoke-Program $CommandLine $Seconds
+    if ($run.Failure -or -not $run.Output) { Add-Failure $Recording $Probe "no result; $($run.Failure)" }
+    else { Add-Fact $Recording $Probe 'call' 'result' $run.Output }
+}
+
 # Records a creation that differs from the plain one by Changes. Examine gets the recording and the cluster, if there is one.
 function Add-Creation([hashtable] $Recording, [string] $Probe, [hashtable] $Changes, [scriptblock] $Examine = {}) {
-    $request = @{ Name = 'CMP{0:X8}' -f (Get-Random); Node = $env:COMPUTERNAME; AccessPoint = $AccessPoint.None; Address = '' }
+    $request = @{
+        Name = 'CMP{0:X8}' -f (Get-Random); Node = $env:COMPUTERNAME; AccessPoint = $AccessPoint.None; Address = ''
+        Apartment = 'MTA'; Answer = $true
+    }
     foreach ($each in $Changes.GetEnumerator()) { $request[$each.Key] = $each.Value }
     try {
-        $own = [ClusapiCompare.OwnCluster]::new($request.Name, $request.Node, $request.AccessPoint, $request.Address)
+        $own = [ClusapiCompare.OwnCluster]::new($request.Name, $request.Node, $request.AccessPoint, $request.Address, $request.Apartment, $request.Answer)
         try {
             Add-Callbacks $Recording $Probe $own.Creation $request.Name
             if ($own.Exists) { & $Examine $Recording $own }
@@ -173,23 +193,37 @@ function Add-Creation([hashtable] $Recording, [string] $Probe, [hashtable] $Chan
 
 function Invoke-Experiments([hashtable] $Recording, [int] $Seconds, [string] $SecondComputer, [string] $WitnessShare) {
     $name = 'CMP{0:X8}' -f (Get-Random)
-    $own = [ClusapiCompare.OwnCluster]::new($name, $env:COMPUTERNAME, $AccessPoint.None, '')
+    $own = [ClusapiCompare.OwnCluster]::new($name, $env:COMPUTERNAME, $AccessPoint.None, '', 'MTA', $true)
     try {
         Add-Callbacks $Recording 'CreateCluster' $own.Creation $name
         if (-not $own.Exists) { throw "CreateCluster failed with error $($own.Creation.Status)." }
         $subnet = Get-OwnSubnet
         Invoke-OnOwnCluster $Recording $own $Seconds
+        Add-Program $Recording 'closed-cluster-handle' (Get-ScriptCommand "$PSScriptRoot/Read-AfterClosing.ps1" @()) $Seconds
+        Add-Program $Recording 'wmi-flags' ('cscript.exe', '//nologo', [IO.Path]::GetFullPath("$PSScriptRoot/unlisted-flag.vbs")) $Seconds
         Add-Callbacks $Recording 'setup: node of a cluster' $own.CreateSecond("${name}B") "${name}B"
     } finally {
         if ($own.Exists) { Add-Callbacks $Recording 'DestroyCluster' $own.Destroy() $name }
     }
     foreach ($probe in $WrongClusters.Keys) { Add-Creation $Recording $probe $WrongClusters[$probe] }
     Add-Creation $Recording 'setup: leased address' @{ AccessPoint = $AccessPoint.Dns; Address = "$subnet" } ${function:Add-CoreResources}
-    if (-not $SecondComputer) { return }
-    Add-Creation $Recording 'setup: two nodes' @{ Node = $env:COMPUTERNAME, $SecondComputer } {
-        param($Recording, $Own)
-        Add-KeptGroup $Recording $Own
-        Add-Alternatives $Recording $Own
-        if ($WitnessShare) { Add-OfflineWitness $Recording $Own $WitnessShare }
+    Add-Creation $Recording 'setup: leased address without an access point' @{ Address = "$subnet" } {
+        param($Recording)
+        Add-Fact $Recording 'setup: leased address without an access point' 'cluster' 'resources' "$((Get-OwnObject 'resource').Type | Sort-Object)"
     }
+    if ($SecondComputer) {
+        Add-Creation $Recording 'setup: two nodes' @{ Node = $env:COMPUTERNAME, $SecondComputer } {
+            param($Recording, $Own)
+            Add-KeptGroup $Recording $Own
+            Add-Alternatives $Recording $Own
+            if ($WitnessShare) { Add-OfflineWitness $Recording $Own $WitnessShare }
+        }
+    }
+    # These come last, because they might leave the computer configured.
+    Add-Creation $Recording 'setup: before an early addition' @{} {
+        param($Recording, $Own)
+        Add-EarlyNode $Recording $Own $(if ($SecondComputer) { $SecondComputer } else { $NoComputer })
+    }
+    Add-Creation $Recording 'com-apartment' @{ Apartment = 'STA' }
+    Add-Creation $Recording 'setup: callback returns FALSE' @{ Answer = $false }
 }

@@ -41,11 +41,12 @@ namespace ClusapiCompare
         IntPtr cluster;
 
         // Calls CreateCluster, and records the result in Creation. `address` is empty or has the form "10.0.0.5/24".
-        public OwnCluster(string name, string[] nodes, int accessPoint, string address)
+        // `apartment` is that of the calling thread, and `answer` is what the progress callback returns.
+        public OwnCluster(string name, string[] nodes, int accessPoint, string address, ApartmentState apartment, bool answer)
         {
             RequireFreeComputer();
             this.nodes = nodes;
-            Creation = Create(name, accessPoint, address, out cluster);
+            Creation = Create(name, accessPoint, address, apartment, answer, out cluster);
         }
 
         public bool Exists { get { return cluster != IntPtr.Zero; } }
@@ -65,7 +66,7 @@ namespace ClusapiCompare
         public SetupCall CreateSecond(string name)
         {
             IntPtr second;
-            SetupCall call = Create(name, 0, "", out second);
+            SetupCall call = Create(name, 0, "", ApartmentState.MTA, true, out second);
             if (second != IntPtr.Zero) Destroy(second);
             return call;
         }
@@ -77,6 +78,11 @@ namespace ClusapiCompare
             cluster = IntPtr.Zero;
             if (!WaitFor(() => !IsNode())) Console.Error.WriteLine("This computer is still a node. DestroyCluster returned {0}.", call.Status);
             return call;
+        }
+
+        public SetupCall AddNode(string name)
+        {
+            return Observe(progress => AddClusterNode(cluster, name, progress, IntPtr.Zero) == IntPtr.Zero ? Marshal.GetLastWin32Error() : 0);
         }
 
         public IntPtr AddGroup(string name)
@@ -190,6 +196,16 @@ namespace ClusapiCompare
             return status;
         }
 
+        // Reads the state of the local cluster's core group after closing the cluster handle. Returns the Win32 error, or 0 on success.
+        public static int ReadAfterClosing()
+        {
+            const int UnknownState = -1;
+            IntPtr local = ClusterReader.Valid(OpenCluster(IntPtr.Zero));
+            IntPtr group = ClusterReader.Valid(OpenClusterGroup(local, "Cluster Group"));
+            CloseCluster(local);
+            return GetClusterGroupState(group, IntPtr.Zero, IntPtr.Zero) == UnknownState ? Marshal.GetLastWin32Error() : 0;
+        }
+
         static bool IsNode()
         {
             int state;
@@ -212,7 +228,7 @@ namespace ClusapiCompare
             writer.Write(new byte[-data.Length & 3]);
         }
 
-        SetupCall Create(string name, int accessPoint, string address, out IntPtr created)
+        SetupCall Create(string name, int accessPoint, string address, ApartmentState apartment, bool answer, out IntPtr created)
         {
             // Build one pinned block: the pointers to the node names, followed by a CLUSTER_IP_ENTRY (address, prefix length).
             string[] parts = address.Split('/');
@@ -226,7 +242,8 @@ namespace ClusapiCompare
                 config.Addresses = config.Nodes + nodes.Length * IntPtr.Size;
             }
             IntPtr handle = IntPtr.Zero;
-            SetupCall call = Observe(progress => (handle = CreateCluster(ref config, progress, IntPtr.Zero)) == IntPtr.Zero ? Marshal.GetLastWin32Error() : 0);
+            SetupCall call = Observe(
+                progress => (handle = CreateCluster(ref config, progress, IntPtr.Zero)) == IntPtr.Zero ? Marshal.GetLastWin32Error() : 0, apartment, answer);
             pinned.Free();
             Array.ForEach(texts, Marshal.FreeHGlobal);
             created = handle;
@@ -235,8 +252,9 @@ namespace ClusapiCompare
 
         static SetupCall Destroy(IntPtr handle) { return Observe(progress => DestroyCluster(handle, progress, IntPtr.Zero, false)); }
 
-        // Makes a setup call and records its progress callbacks. Uses a thread in COM's multithreaded apartment, as Microsoft requires.
-        static SetupCall Observe(Func<Progress, int> function)
+        // Makes a setup call and records its progress callbacks. Microsoft requires a thread in COM's multithreaded apartment.
+        // Throws if the call hangs, so that the earlier results are still saved.
+        static SetupCall Observe(Func<Progress, int> function, ApartmentState apartment = ApartmentState.MTA, bool answer = true)
         {
             var call = new SetupCall();
             Thread thread = null;
@@ -247,12 +265,12 @@ namespace ClusapiCompare
                     call.StayedOnThread &= Thread.CurrentThread == thread;
                     call.Reports.Add(new Report { Phase = phase, Type = type, Severity = severity, Percent = percent, Subject = subject, Status = status });
                 }
-                return true;
+                return answer;
             };
-            thread = new Thread(() => call.Status = function(progress));
-            thread.SetApartmentState(ApartmentState.MTA);
+            thread = new Thread(() => call.Status = function(progress)) { IsBackground = true };
+            thread.SetApartmentState(apartment);
             thread.Start();
-            thread.Join();
+            if (!thread.Join(TimeSpan.FromMinutes(10))) throw new TimeoutException();
             GC.KeepAlive(progress);
             return call;
         }
@@ -275,6 +293,12 @@ namespace ClusapiCompare
 
         [DllImport(Dll)] static extern int GetNodeClusterState(IntPtr node, out int state);
         [DllImport(Dll, SetLastError = true)] static extern IntPtr CreateCluster(ref Config config, Progress progress, IntPtr argument);
+        [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)]
+        static extern IntPtr AddClusterNode(IntPtr cluster, string name, Progress progress, IntPtr argument);
+        [DllImport(Dll, SetLastError = true)] static extern IntPtr OpenCluster(IntPtr name);
+        [DllImport(Dll)] static extern bool CloseCluster(IntPtr cluster);
+        [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr OpenClusterGroup(IntPtr cluster, string name);
+        [DllImport(Dll, SetLastError = true)] static extern int GetClusterGroupState(IntPtr group, IntPtr node, IntPtr length);
         [DllImport(Dll)] static extern int DestroyCluster(IntPtr cluster, Progress progress, IntPtr argument, bool deleteAccounts);
         [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr CreateClusterGroup(IntPtr cluster, string name);
         [DllImport(Dll)] static extern int DestroyClusterGroup(IntPtr group);
