@@ -87,6 +87,7 @@ class Program {
     config.lpszClusterName = names.front().c_str();
     config.cNodes = static_cast<DWORD>(nodes.size());
     config.ppszNodeNames = nodes.data();
+    config.managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO;
     handle_ = CreateCluster(&config, callback, &lines_);
     return handle_ != nullptr ? 0 : GetLastError();
   }

@@ -110,7 +110,7 @@ class Programs(MachinesTest):
         self.on("n1", "clusctl --cluster Due resource fail 'Cluster Name'")
         time.sleep(1)  # the restart is due by now, and nobody who could apply it has looked
         self.assertIn("Cluster Name", self.on("n4", f"{reader} clusctl --cluster Due show"))
-        watch = self.begin("n4", f"{reader} watch_cluster --count 1 --timeout {1000 * LONG_S} Due")
+        watch = self.begin("n4", f"{reader} watch_cluster --count 1 --timeout {1000 * LONG_S} D1")
         self.assertIn("Watching", watch.stderr.readline())
         self.on("n1", "registry_example Due")
         self.finish(watch)
