@@ -43,6 +43,7 @@ class Operation(MachinesTest):
         self.assertIn("state folder", self.on(machine, "cluster_info C1", 1))
 
     def test_a_daemon_that_is_killed_stopped_or_frozen_takes_its_node_down(self):
+        self.on("n1", "clusctl cluster set QuarantineThreshold=0")  # n3 fails three times
         program = self.program("n3", "C1")
         for harm, mend in (("pkill -KILL -x clusnode", "clusnode start"), ("clusnode stop", "clusnode start"),
                            ("pkill -STOP -x clusnode", "pkill -CONT -x clusnode")):
