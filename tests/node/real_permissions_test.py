@@ -118,9 +118,10 @@ class Types(Refusals):
         self.assertIn("Cluster IP Address", self.ask(ORDINARY, "show"))
         for command in ("resource online It", f"group move '{CORE}'", f"group offline '{CORE}'", "group create New",
                         f"resource create New --group Own --type '{APPLICATION}'", "node down n3", "node evict n3",
-                        "cluster set SameSubnetThreshold=20", "cluster destroy C1", "cluster destroy C1 --force",
+                        "cluster set SameSubnetThreshold=20", "cluster destroy C1 --force",
                         "quorum cut", "fault add --function OpenCluster"):
             self.assertRegex(self.ask(ORDINARY, command, 1), r"\(5\)", command)
+        self.assertIn("(5937)", self.ask(ORDINARY, "cluster destroy C1", 1))  # refused for its role, before any write
         self.assertTrue(self.is_at_rest())
         self.assertEqual(self.running("n2", "/bin/sleep"), [])
 
