@@ -265,7 +265,10 @@ class PowerShell(Explored):
     command = os.environ.get("PWSH"), "-NoProfile", "-NonInteractive", "-File", HERE / "installer.ps1"
 
     def test_a_correct_installer(self):
-        self.check_correct("--instant", "--", *self.command)
+        # This release and this feature give New-Cluster the most objects to add.
+        servers = self.folder / "hyper-v.json"
+        servers.write_text(json.dumps({"computers": {name: {"features": ["Hyper-V"]} for name in ("N1", "N2", "N3")}}))
+        self.check_correct("--instant", "--release", "2025", "--from", servers, "--", *self.command)
 
     def test_a_skipped_step(self):
         found = self.finding("--instant", "--", *self.command, "skips")

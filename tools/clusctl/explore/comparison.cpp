@@ -33,8 +33,15 @@ bool is_routine(const std::string& name) {
   return name == clus::config::kPending || name == clus::config::kBufferGrows || name == clus::config::kDeleted;
 }
 
+// Returns whether a fact is about an object that tasks::create_cluster() adds for a Windows Server release.
+bool is_object_of_release(const std::string& subject) {
+  constexpr std::string_view kNames[] = {R"("Storage Qos Resource")", R"("Virtual Machine Cluster WMI")",
+                                         R"("User Manager")", R"("User Manager Group")"};
+  return std::ranges::any_of(kNames, [&](std::string_view name) { return subject.find(name) != std::string::npos; });
+}
+
 // Returns whether the call is a step of a cmdlet or WMI method that creates a cluster or adds a node. Those also add
-// sites and the Storage Qos Resource. On Windows the cluster service adds these, so no script would complete them.
+// sites and the objects of a release. On Windows the cluster service adds these, so no script would complete them.
 bool is_in_setup_command(const CallSite& site) {
   constexpr std::string_view kCommands[] = {"New-Cluster", "Add-ClusterNode", "MSCluster_Cluster.CreateCluster",
                                             "MSCluster_Cluster.CreateClusterEx", "MSCluster_Cluster.AddNode"};
@@ -215,7 +222,7 @@ class Comparison {
         return fact.kind != "state" && usual_.seen.has_made_changes;
       case Impact::Rerun:
         if (!is_in_setup_command(trial_.site)) return !is_owner;
-        return !is_owner && fact.kind != "hash" && subject.find("\"Storage Qos Resource\"") == std::string::npos;
+        return !is_owner && fact.kind != "hash" && !is_object_of_release(subject);
       default:
         return true;
     }
