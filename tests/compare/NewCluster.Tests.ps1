@@ -25,7 +25,7 @@ Describe 'the job on a free computer' {
         'IP Address.removal.dependencies: 0, move: 0, deletion: 0', 'read before the move.OwnerNode follows.True'
         'for each node.group.moves.True', 'for each node.dependent.after the move.state 2', 'offline witness.call.result.0'
         'com-apartment.call.result.0', 'early-add.at once.result.0', 'closed-cluster-handle.call.result.0'
-        'wmi-flags.call.result.ExecQuery 0, Get 0', 'callback returns FALSE.call.result.0'
+        'wmi-flags.call.result.ExecQuery 0, InstancesOf 0', 'callback returns FALSE.call.result.0'
     ) { $recording | Should -Match $_ }
 
     It 'provokes the error <Code> by <Cause>' -ForEach @(
@@ -55,7 +55,7 @@ Describe 'the job on a single computer that enforces the rules of strict mode' {
 
     It 'records <_>' -ForEach @(
         'com-apartment.call.result.-2147221008', 'early-add.at once.result.5041', 'early-add.after 30 seconds.result.53'
-        'closed-cluster-handle.call.result.6', 'wmi-flags.call.result.ExecQuery 80041008, Get 80041008'
+        'closed-cluster-handle.call.result.6', 'wmi-flags.call.result.ExecQuery 80041008, InstancesOf 80041008'
     ) { $recording | Should -Match $_ }
 }
 
