@@ -8,7 +8,7 @@ BeforeDiscovery {
 
 Describe 'a cleanup script' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces of the script isolate' {
     BeforeAll {
-        $pwsh = Join-Path $PSHOME ($IsWindows ? 'pwsh.exe' : 'pwsh')
+        $pwsh = Join-Path $PSHOME $(if ($IsWindows) { 'pwsh.exe' } else { 'pwsh' })
         $tools = @('cmdlet'; if ($IsLinux) { 'dotnet', 'rm' })
         $spellings = 'backslash', 'slash', 'share', 'homepath', 'unset', 'drive', 'temp', 'home', 'relative', 'queried'
 
