@@ -36,7 +36,7 @@ inline constexpr const char* kHolderKeys[] = {holder_name(ObjectKind::AffinityRu
 // Value in the root registry key. 0 turns dynamic quorum off, so that votes are never adjusted.
 inline constexpr char kDynamicQuorum[] = "DynamicQuorum";
 
-// Properties that turn on node quarantine and isolation in a simulated cluster when any is set, even to its default.
+// The cluster properties that govern node quarantine and isolation.
 inline constexpr const char* kResiliencyProperties[] = {"QuarantineDuration", "QuarantineThreshold",
                                                         "ResiliencyDefaultPeriod", "ResiliencyLevel"};
 
