@@ -59,6 +59,7 @@ class ScriptRun : public RunningTest {
     Request request("C1", numbered("N", kNodes), {{"10.0.0.10", 24}});
     cluster_ = create(request);
     ASSERT_NE(cluster_, nullptr) << GetLastError();
+    set_number(GetClusterKey(cluster_.get(), KEY_ALL_ACCESS), "QuarantineThreshold", 0);  // a quarantine lasts hours
     auto opened = engine::Engine::open(config::system_environment());
     ASSERT_TRUE(opened);
     engine_ = *opened;

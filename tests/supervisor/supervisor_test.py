@@ -303,7 +303,7 @@ class Slow(Folder):
     def test_a_code_that_hangs_ends_with_its_host(self):
         self.host()
         self.add("R", "DeadlockTimeout=30000")
-        self.assertEqual(self.control("R", HANG)[0], 1067)
+        self.assertEqual(self.control("R", HANG)[0], 5910)  # ERROR_RESOURCE_CALL_TIMED_OUT
         self.assertEqual(self.control("R", ECHO)[0], 0)
 
 
