@@ -12,7 +12,7 @@ from clusapi import errors
 from interface_lab import INVALID, Requests
 
 GENERATOR = pathlib.Path(__file__).resolve().parents[2] / "tools/write-test-interface"
-REFERENCE = subprocess.check_output([sys.executable, "-X", "utf8", GENERATOR, "--print"], encoding="utf-8")
+REFERENCE = subprocess.check_output([sys.executable, "-X", "utf8", GENERATOR, "--print", "--all"], encoding="utf-8")
 KEYS_OF_COMPUTER = ("`domain` `release` `feature` `power` `membership` `adapters` `disks` "
                     "`processors` `memoryMb` `features`")
 
