@@ -4,6 +4,7 @@
 #include <cstring>
 #include <nlohmann/json.hpp>
 
+#include "base/release_objects.hpp"
 #include "base/text.hpp"
 #include "base/windows_release.hpp"
 #include "client/test_session.hpp"
@@ -175,14 +176,13 @@ bool has_hyper_v(const std::string& node) {
 // Adds the resources that a new cluster has by default in its Windows Server release. Sources: public transcripts of
 // version 1803, Azure Stack HCI and Windows Server 2025.
 void add_objects_of_release(const Caller& caller, const Handle& cluster) {
-  constexpr char kUserManager[] = "User Manager";
   constexpr std::uint32_t kBuildOf1803 = 17134;
   const std::uint32_t build = build_of(cluster);
   if (build >= kBuildOf1803) add_storage_qos(caller, cluster);
   if (std::ranges::all_of(cluster.list(CLUSTER_ENUM_NODE), has_hyper_v)) add_virtual_machine_wmi(caller, cluster);
   if (build < find_release("2025")->os.build || find_group(cluster, ClusGroupTypeUserManager)) return;
   ensure_resource_type(cluster, kUserManager, "clusres.dll");
-  start_group(caller, create_group(cluster, "User Manager Group", ClusGroupTypeUserManager,
+  start_group(caller, create_group(cluster, kUserManagerGroup, ClusGroupTypeUserManager,
                                    [&](const Handle& group) { create_resource(group, kUserManager, kUserManager); }));
 }
 

@@ -1,5 +1,6 @@
 #include "tasks/virtual_machines.hpp"
 
+#include "base/release_objects.hpp"
 #include "base/text.hpp"
 #include "tasks/parts.hpp"
 
@@ -53,11 +54,11 @@ Handle add_virtual_machine(const Caller& caller, const Handle& cluster, const Vi
 }
 
 void add_storage_qos(const Caller& caller, const Handle& cluster) {
-  add_core_resource(caller, cluster, "Storage Qos Resource", "Storage QoS Policy Manager");
+  add_core_resource(caller, cluster, kStorageQos, "Storage QoS Policy Manager");
 }
 
 void add_virtual_machine_wmi(const Caller& caller, const Handle& cluster) {
-  add_core_resource(caller, cluster, "Virtual Machine Cluster WMI", "Virtual Machine Cluster WMI");
+  add_core_resource(caller, cluster, kVirtualMachineWmi, kVirtualMachineWmi);
 }
 
 }  // namespace clus::tasks

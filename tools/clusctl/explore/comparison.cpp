@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/release_objects.hpp"
 #include "base/text.hpp"
 #include "config/exploration.hpp"
 #include "explore/conduct.hpp"
@@ -35,9 +36,9 @@ bool is_routine(const std::string& name) {
 
 // Returns whether a fact is about an object that tasks::create_cluster() adds for a Windows Server release.
 bool is_object_of_release(const std::string& subject) {
-  constexpr std::string_view kNames[] = {R"("Storage Qos Resource")", R"("Virtual Machine Cluster WMI")",
-                                         R"("User Manager")", R"("User Manager Group")"};
-  return std::ranges::any_of(kNames, [&](std::string_view name) { return subject.find(name) != std::string::npos; });
+  return std::ranges::any_of(clus::kObjectsOfRelease, [&](const std::string& name) {
+    return subject.find('"' + name + '"') != std::string::npos;
+  });
 }
 
 // Returns whether the call is a step of a cmdlet or WMI method that creates a cluster or adds a node. Those also add
