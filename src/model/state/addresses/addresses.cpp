@@ -65,7 +65,8 @@ bool AddressBook::has_index() {
   return *has_index_;
 }
 
-void AddressBook::take_over(const AddressHolders& found) {
+void AddressBook::take_over(AddressHolders found) {
+  holders_.merge(found);  // leaves the addresses that are known already
   for (const auto& [address, holders] : found) {
     auto& known = holders_[address];
     known.insert(known.end(), holders.begin(), holders.end());

@@ -45,7 +45,7 @@ class AddressBook {
 
  private:
   bool has_index();  // else it knows all holders from then on
-  void take_over(const AddressHolders& found);
+  void take_over(AddressHolders found);
   void know(const IpAddress& address);
   bool is_in_full_block(const IpAddress& address);
   bool is_taken_up(const IpAddress& block) const;
