@@ -36,6 +36,8 @@ Describe 'the job on a free computer' {
         $recording -split '\r?\n' -match "setup: $Cause\tcall\tresult" | Should -BeLike "*`t$Code"
     }
 
+    It 'really returns FALSE from a callback' { $done.Text | Should -Match 'progress callback returned FALSE' }
+
     It 'lists other defaults' { $done.Text | Should -Match 'RestartPeriod: Dword 900000 \| Dword 600000' }
 
     It 'destroys each cluster that it has created' {
