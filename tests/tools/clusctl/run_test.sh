@@ -94,7 +94,12 @@ command_that_never_uses_its_clusters_gets_a_warning() {
   ctl run -- "$own" cluster create C --node A
   expect_empty "$err"
   echo '{,}' >"$temp/wrong.json"
-  ctl run -- env CLUSAPI_CONFIG="$temp/wrong.json" "$own" cluster list # this library refuses it, so it was loaded
+  local command=(env CLUSAPI_CONFIG="$temp/wrong.json" "$own" cluster list)
+  if ((${#emulator[@]})); then
+    printf '%s\r\n' "@set CLUSAPI_CONFIG=$(program_path "$temp/wrong.json")" "@\"$own\" cluster list" >"$temp/list.cmd"
+    command=("$(program_path "$temp/list.cmd")")
+  fi
+  ctl run -- "${command[@]}" # this library refuses the file, so it was loaded
   expect_err wrong.json
   ! grep -q 'never used' "$err" || fail 'it suspects another library'
 }
