@@ -77,7 +77,7 @@ class WineTest(unittest.TestCase):
 
     def setUp(self):
         self.folder = pathlib.Path(tempfile.mkdtemp(dir=SCRATCH))
-        for pattern in ("clus*.dll", "resutils.dll", "clusctl.exe", "clushost.exe"):
+        for pattern in ("clus*.dll", "mi.dll", "resutils.dll", "clusctl.exe", "clushost.exe"):
             for file in (BUILD / "bin").glob(pattern):
                 (self.folder / file.name).symlink_to(file)
 
