@@ -181,7 +181,9 @@ class Production(unittest.TestCase):
                 mock.patch.dict(os.environ, CLUSAPI_WINEPREFIX=f"{folder}/wine", CLUSAPI_WINE_SHARE=""):
             os.environ.pop("CLUSAPI_STATE_DIR", None)
             output(CLUSCTL, "cluster", "list")
-            output("reg", "add", r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server", "/v",
+            # As a child of clusctl, reg runs in the Wine prefix of clusctl's architecture.
+            output(CLUSCTL, "run", "--no-preload", "--",
+                   "reg", "add", r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server", "/v",
                    "ClusterInstallationState", "/t", "REG_DWORD", "/d", "2", "/f")
             output(CLUSCTL, "cluster", "create", "DEMO", "--node=D1", status=1, warning="node of a Windows cluster")
             self.assertEqual(run("node_probe", "names")[0].count(" "), 5)
