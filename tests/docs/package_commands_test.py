@@ -184,6 +184,7 @@ class PowerShell(Reader):
         # The system's cmdlets would contact real computers.
         source = self.pwsh("Import-Module FailoverClusters; (Get-Command Invoke-Command).Source")
         self.assertIn("FailoverClusters", source)
+        script += "clusctl wait node N2 Up\n"  # the computer is on before its node is up
         self.assertIn("Up,Up", self.pwsh(script + "(Get-ClusterNode -Cluster LAB).State -join ','"))
 
 

@@ -123,7 +123,8 @@ class NuGet(Consumer):
                     project.parent.mkdir(parents=True)
                     project.write_text(FRAMEWORK_PROJECT.replace("net48", framework))
                 self.dotnet("build", library)
-                self.assertTrue(list(self.folder.glob("out/**/clusapi.dll")))
+                # A class library for .NET copies no files of its packages.
+                self.assertEqual(framework == "net48", bool(list(self.folder.glob("out/**/clusapi.dll"))))
                 reference = f'<ItemGroup><ProjectReference Include="{library}" /></ItemGroup><!-- has clusapi -->'
                 program.write_text(program.read_text().replace("</Project>", reference + "</Project>"))
                 for is_test in False, True:
