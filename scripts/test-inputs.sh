@@ -78,7 +78,7 @@ declare -A subjects=(
   [x86]="$on_windows include/* *exports.def src/api/*.cmake tests/@(abi|preload|wmi)/*"
   [msvc-abi]='include/* *exports.def src/api/*.cmake src/base/callback* src/host/program/* samples/*.c tests/abi/*
     scripts/windows-sdk .gitattributes tests/data/abi-tags.tsv'
-  [packages]='python/* examples/* src/@(baseline|version)/* scripts/@(package|windows-python|*-dependencies|private-apt.sh|plain-folder.sh)'
+  [packages]='python/* examples/* src/@(baseline|version)/* scripts/@(package|newer-wine|windows-python|*-dependencies|private-apt.sh|plain-folder.sh)'
   [package-docs]='samples/* examples/* scripts/package tests/host/page_test.sh'
   [site-docs]='scripts/machines*'
   [long-site]='src/@(engine|failover|membership|model|net|setup|store|api/groups)/*

@@ -26,7 +26,8 @@ needs_of() {
     mixed) echo web windows ;;
     msvc-abi) echo msvc ;;
     x86) echo native newer-wine x86 ;;
-    packages | package-docs) echo package x86 ;;
+    packages) echo package newer-wine x86 ;;
+    package-docs) echo package x86 ;;
     lint | workflows | analyzer | system-sqlite) echo lint ;;
     more-browser) echo browser ;;
     *) echo native ;;

@@ -1,6 +1,7 @@
 """Projects that restore the NuGet package from a folder."""
 import json
 import shutil
+import subprocess
 import unittest
 import zipfile
 from pathlib import Path
@@ -79,7 +80,9 @@ class NuGet(Consumer):
 
     def test_xunit_example_passes_under_wine(self):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
-        shown = self.call(WINE, "out/Failover.exe", "-noColor", DOTNET_EnableWriteXorExecute="0")  # for Wine 8
+        # Wine 8 keeps a stale exception frame after .NET 10 catches an exception, and a later exception crashes there.
+        newer_wine = subprocess.check_output(ROOT / "scripts/newer-wine", text=True).strip()
+        shown = self.call(WINE, "out/Failover.exe", "-noColor", CLUSAPI_WINE_FOLDER=newer_wine)
         self.assertIn("Total: 48, Errors: 0, Failed: 0, Skipped: 1", shown)  # one case is for Linux alone
 
     def test_dotnet_test_runs_behind_clusctl_run(self):
