@@ -51,10 +51,6 @@ Describe 'a replaced cmdlet' {
         @{ Name = 'Get-Service'; Use = { & $args[0] -Name Spooler -DisplayName Other } }
         @{ Name = 'Get-Service'; Use = { & $args[0] -DisplayName $null } }
         @{ Name = 'Get-Service'; Use = { & $args[0] -Include $null } }
-        @{ Name = 'Stop-Service'; Use = { [pscustomobject]@{ Service = 'NoSuch' } | & $args[0] -WhatIf } }
-        @{ Name = 'Start-Service'; Use = { & $args[0] (Get-Service EventLog) -WhatIf; 'bound' } }
-        @{ Name = 'Set-Service'; Use = { & $args[0] -SN NoSuch -StartupType Manual } }
-        @{ Name = 'Set-Service'; Use = { & $args[0] NoSuch -StartupType Sometimes } }
     ) { Assert-Same $Name $Use }
 
     It 'selects no service for an object without a name' {
@@ -81,4 +77,19 @@ Describe 'a replaced cmdlet' {
     It 'needs -Wait for a timeout' {
         { Restart-Computer -ComputerName N2.invalid -Timeout 60 -ErrorAction Stop } | Should -Throw '*only with -Wait*'
     }
+}
+
+# On a simulated computer, these cmdlets never reach the host's services.
+Describe 'a replaced cmdlet that changes a service, outside a simulated computer' {
+    BeforeAll {
+        Remove-VirtualClusterFixture -WarningAction SilentlyContinue
+        $null = New-VirtualClusterFixture N1, N2, N3
+    }
+
+    It 'gives the result of <Name>: <Use>' -Skip:(-not $IsWindows) -Tag 'needs the service cmdlets of Windows' -ForEach @(
+        @{ Name = 'Stop-Service'; Use = { [pscustomobject]@{ Service = 'NoSuch' } | & $args[0] -WhatIf } }
+        @{ Name = 'Start-Service'; Use = { & $args[0] (Get-Service EventLog) -WhatIf; 'bound' } }
+        @{ Name = 'Set-Service'; Use = { & $args[0] -SN NoSuch -StartupType Manual } }
+        @{ Name = 'Set-Service'; Use = { & $args[0] NoSuch -StartupType Sometimes } }
+    ) { Assert-Same $Name $Use }
 }
