@@ -79,7 +79,7 @@ Describe 'a replaced cmdlet' {
     }
 }
 
-# On a simulated computer, these cmdlets never reach the host's services.
+# On a simulated computer, the service cmdlets change the host's services only if the user allows that.
 Describe 'a replaced cmdlet that changes a service, outside a simulated computer' {
     BeforeAll {
         Remove-VirtualClusterFixture -WarningAction SilentlyContinue

@@ -66,7 +66,7 @@ bool AddressBook::has_index() {
 }
 
 void AddressBook::take_over(AddressHolders found) {
-  holders_.merge(found);  // leaves the addresses that are known already
+  holders_.merge(found);  // only the addresses that holders_ already has remain in `found`
   for (const auto& [address, holders] : found) {
     auto& known = holders_[address];
     known.insert(known.end(), holders.begin(), holders.end());
