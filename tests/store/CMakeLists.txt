@@ -1,6 +1,6 @@
 set(sources rules_test.cpp store_test.cpp history_test.cpp watch_test.cpp owners_test.cpp owner_locks_test.cpp random_test.cpp batch_test.cpp
             read_cache_test.cpp sqlite_faults_test.cpp sqlite_files_test.cpp queue_test.cpp folder_lock_test.cpp log_size_test.cpp host_lock_test.cpp
-            checkpoint_guard_test.cpp layout_test.cpp read_session_test.cpp sleepers_test.cpp)
+            checkpoint_guard_test.cpp layout_test.cpp read_session_test.cpp sleepers_test.cpp page_cache_test.cpp)
 
 # The other process of processes_test.cpp, which starts it natively and, when told to, under Wine.
 add_executable(store_peer peer.cpp)

@@ -11,6 +11,7 @@
 #include "base/sync.hpp"
 #include "store/sqlite/checkpoint_guard.hpp"
 #include "store/sqlite/fork.hpp"
+#include "store/sqlite/page_cache.hpp"
 #include "store/sqlite/vfs.hpp"
 
 namespace clus::store {
@@ -110,6 +111,9 @@ int g_library_users = 0;
 SqliteLibrary::SqliteLibrary() {
   const std::lock_guard lock(g_library_mutex);
   if (g_library_users == 0) {
+#if !defined(CLUS_SYSTEM_SQLITE)
+    configure_page_cache();
+#endif
     if (sqlite3_initialize() != SQLITE_OK) throw std::bad_alloc();
     register_vfs();
   }
