@@ -22,19 +22,27 @@ constexpr InvisibleRange kInvisible[] = {
 #include "base/invisible_table.inc"
 };
 
-// convert_string() of Boost 1.74 would also drop the valid character after an invalid unit.
-template <class To, class From>
-std::basic_string<To> converted(std::basic_string_view<From> text) {
-  std::basic_string<To> out;
-  out.reserve(text.size());
+// Appends `text` to `out`, with U+FFFD for each invalid unit. Returns whether all units were valid. convert_string() of
+// Boost 1.74 would also drop the valid character after an invalid unit.
+template <class From, class To>
+bool convert(std::basic_string_view<From> text, std::basic_string<To>& out) {
+  To block[256];  // appending unit by unit takes nearly twice as long
+  To* filled = block;
+  bool is_valid = true;
   for (const From *next = text.data(), *const end = next + text.size(); next != end;) {
     const From* const first = next;
-    const utf::code_point code = utf::utf_traits<From>::decode(next, end);
-    const bool is_valid = code != utf::illegal && code != utf::incomplete;
-    if (!is_valid) next = first + 1;
-    utf::utf_traits<To>::encode(is_valid ? code : 0xFFFD, std::back_inserter(out));
+    utf::code_point code = utf::utf_traits<From>::decode(next, end);
+    if (code == utf::illegal || code == utf::incomplete) {
+      is_valid = false;
+      code = 0xFFFD;
+      next = first + 1;
+    }
+    filled = utf::utf_traits<To>::encode(code, filled);
+    if (next != end && std::end(block) - filled >= utf::utf_traits<To>::max_width) continue;
+    out.append(block, static_cast<std::size_t>(filled - block));
+    filled = block;
   }
-  return out;
+  return is_valid;
 }
 
 bool is_control(char32_t code) {
@@ -106,14 +114,22 @@ bool has_any(std::string_view text, bool (*is_one)(char32_t)) {
 }  // namespace
 
 std::optional<std::string> to_utf8(std::u16string_view text) {
-  std::string out = to_utf8_lossy(text);
-  if (out.find("\xEF\xBF\xBD") != std::string::npos && to_utf16(out) != text) return std::nullopt;
+  std::optional<std::string> out(std::in_place);
+  if (!convert(text, *out)) out.reset();
   return out;
 }
 
-std::string to_utf8_lossy(std::u16string_view text) { return converted<char>(text); }
+std::string to_utf8_lossy(std::u16string_view text) {
+  std::string out;
+  convert(text, out);
+  return out;
+}
 
-std::u16string to_utf16(std::string_view text) { return converted<char16_t>(text); }
+std::u16string to_utf16(std::string_view text) {
+  std::u16string out;
+  convert(text, out);
+  return out;
+}
 
 Character first_character(std::string_view text) {
   auto next = text.begin();

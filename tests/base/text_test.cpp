@@ -44,6 +44,16 @@ const Pair kWellFormed[] = {
 };
 INSTANTIATE_TEST_SUITE_P(Text, WellFormedText, testing::ValuesIn(kWellFormed), row_name<Pair>);
 
+TEST(Text, a_long_text_converts_whole_wherever_its_widest_character_stands) {
+  for (std::size_t before = 0; before < 600; ++before) {
+    const std::string narrow = std::string(before, 'a') + "\xF0\x9F\x98\x80z";
+    const std::u16string wide = std::u16string(before, u'a') + u"\U0001F600z";
+    ASSERT_EQ(to_utf8(wide), narrow);
+    ASSERT_EQ(to_utf16(narrow), wide);
+    ASSERT_EQ(to_utf8(u'\xD800' + wide), std::nullopt);
+  }
+}
+
 TEST(Text, unpaired_surrogate_is_not_text) {
   for (const std::u16string& text : {u"\xD800"s, u"\xDBFF"s, u"\xDC00"s, u"\xDFFF"s, u"ab\xD800"s, u"\xD800zz"s,
                                      u"\xDC00\xD800"s, u"\xD800\xD800\xDC00"s, u"\xD83D\xDE00\xDE00"s}) {
