@@ -218,6 +218,7 @@ typedef DWORD(WINAPI *PCLUSAPI_RESUME_CLUSTER_NODE)(HNODE hNode);
  * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997: groups are on their way),
  * ERROR_CLUSTER_NODE_DOWN (5050: also a drain, and no other node is up and not paused),
  * ERROR_HOST_NODE_NOT_AVAILABLE (5005: the target is down or paused), ERROR_INVALID_TARGET_HANDLE (114: it is the node itself),
+ * ERROR_CLUSTER_SPACE_DEGRADED (5987: a drain, while a virtual disk of Storage Spaces Direct lacks a node),
  * ERROR_CLUSTER_NODE_DRAIN_IN_PROGRESS (5962), ERROR_CLUSTER_NODE_NOT_FOUND, ERROR_INVALID_PARAMETER (unknown flags, a target without a drain or of another cluster),
  * ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading), RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex2: the
  * reason goes to the log.

@@ -15,7 +15,7 @@ function Read-Disk([string] $Node, [string] $Cluster) {
             IsClustered = $true; State = "$([Microsoft.FailoverClusters.PowerShell.ClusterResourceState] [int] $resource.State)"
             Partition = $resource | Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
             Folder = $folder; IsAttached = $folder -or $resource.OwnerNode -eq $Node; IsLost = $Node -in $paths[$resource.Name].lostOn
-            IsVirtual = $paths[$resource.Name].pooled -and ($folder -or $resource.Name -like 'Cluster Virtual Disk*')
+            IsVirtual = $paths[$resource.Name].virtual
         }
     }
     foreach ($disk in Get-CimInstance MSCluster_AvailableDisk -Namespace root/MSCluster -ComputerName $Node) {

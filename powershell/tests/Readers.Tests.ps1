@@ -52,6 +52,7 @@ Describe 'the readers' -Skip:$IsWindows -Tag 'on Windows, the commands of the sy
         & $read | Should -Be (, 'Warning' * 3)
         (Get-StorageJob -CimSession HVCLUSTER).JobState | Should -Contain Suspended
         (Get-HealthFault).FaultType | Should -Be Microsoft.Health.FaultType.Server.Isolated
+        { Suspend-ClusterNode HV2 -Drain -ErrorAction Stop } | Should -Throw '*space is in a degraded condition*'
     }
 
     It 'give each node the events that it has seen' {

@@ -151,6 +151,7 @@ MEANINGS = {
     5974: "The functional level cannot be raised while quorum is forced.",
     5985: "The node is quarantined.",
     5986: "A condition in the batch was not met; nothing was changed.",
+    5987: "A virtual disk is degraded.",
     5991: "The group set has been deleted.",
     5992: "The cluster has no such group set.",
     5994: "The parent fault domain was not found.",

@@ -266,6 +266,9 @@ KNOWN(ERROR_CLUSTER_UPGRADE_FIX_QUORUM_NOT_SUPPORTED, "The functional level cann
 KNOWN(ERROR_CLUSTER_NODE_QUARANTINED, "The node is quarantined."),
   /* The node is [quarantined](clusters.md#quarantine-and-isolation) and cannot start. */
 KNOWN(ERROR_CLUSTER_DATABASE_UPDATE_CONDITION_FAILED, "A condition in the batch was not met; nothing was changed."),
+OF_CMDLET(ERROR_CLUSTER_SPACE_DEGRADED, "A virtual disk is degraded.", "A virtual disk is degraded.",
+          "A clustered space is in a degraded condition and the requested action cannot be completed at this time."),
+  /* A drain while a virtual disk of Storage Spaces Direct is degraded. */
 KNOWN(ERROR_GROUPSET_NOT_AVAILABLE, "The group set has been deleted."),
 KNOWN(ERROR_GROUPSET_NOT_FOUND, "The cluster has no such group set."),
 KNOWN(DNS_ERROR_NO_DNS_SERVERS, "There are no DNS servers."),

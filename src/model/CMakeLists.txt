@@ -52,6 +52,7 @@ clus_model_room(state
           resources/order_rows.cpp resources/poll_intervals.cpp resources/real_rows.cpp resources/requirements.cpp
           resources/identity.cpp resources/resource_rows.cpp resources/virtual_disks.cpp
           standing.cpp nodes/readiness.cpp resources/property_rules.cpp resources/start_rules.cpp large_erasure.cpp
+          resources/storage_spaces.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 # The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.
 set(runners machine simulated voter)

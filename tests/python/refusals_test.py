@@ -160,6 +160,30 @@ class Quick(Refusals):
         lab.request("node up", {"node": "N1", "force": True})
         return lab.api.ClusterUpgradeFunctionalLevel(lab.handle, True, None, None)
 
+    @cause(5987, nodes=["N1", "N2", "N3", "N4", "N5"], config=DISK)
+    def test_a_drain_while_a_virtual_disk_is_degraded(self, lab):
+        def enable_storage_spaces(is_enabled):
+            properties.control(lab.api, lab.handle, constants.CLUSCTL_CLUSTER_SET_CLUSTER_S2D_ENABLED,
+                               int(is_enabled).to_bytes(4, "little"))
+
+        def drain():
+            code = lab.code("node pause N1 --drain")
+            self.assertEqual(lab.code("node resume N1"), errors.ERROR_CLUSTER_NODE_NOT_PAUSED if code else 0)
+            return code
+
+        lab.run("resource create Pool --group G --type 'Storage Pool'", "group online G", "node down N5")
+        enable_storage_spaces(True)
+        self.assertEqual(drain(), 0, "the pool has no virtual disk")
+        lab.run("volume add 'Cluster Disk 1'", "node pause N2")
+        refusal = drain()
+        self.assertEqual(lab.api.PauseClusterNodeEx(lab.api.OpenClusterNode(lab.handle, "N1"), True, 0, None), refusal)
+        enable_storage_spaces(False)
+        self.assertEqual(drain(), 0, "the disks of a shared pool are on no node")
+        enable_storage_spaces(True)
+        lab.run("node up N5")
+        self.assertEqual(drain(), 0, "a paused node keeps its drives")
+        return refusal
+
 
 class Slow(Refusals):
     @cause(5910)

@@ -73,6 +73,7 @@ Result<Json> tell_volume_paths(const TestRequest& request) {
       all.push_back({{"name", each.name},
                      {"id", each.id},
                      {"lostOn", each.lost_on},
+                     {"virtual", each.is_space},
                      {"pooled", model::is_disk_of_pool(tx, *id, each.id)}});
     return all;
   });
@@ -85,9 +86,9 @@ Result<Json> tell_volume_paths(const TestRequest& request) {
 /// - cluster health: what [`clusctl health --json`](../operations/monitoring.md#check-the-cluster) prints. It fails
 ///   where that reports UNKNOWN
 /// - volume paths: an array of the Cluster Shared Volumes: `name`, `id`, whether the disk is
-///   [`pooled`](computers.md#setup), and in `lostOn` the running nodes that have
-///   [no path](../guides/fault-injection.md#lost-disk-paths) to it. With `all`, it has every clustered disk. With
-///   `nodes`, it examines these computers, running or not
+///   [`pooled`](computers.md#setup) and [`virtual`](../guides/scripts.md#readers), and in `lostOn` the running nodes
+///   that have [no path](../guides/fault-injection.md#lost-disk-paths) to it. With `all`, it has every clustered disk.
+///   With `nodes`, it examines these computers, running or not
 /// - group history: what [`clusctl role history --json`](../operations/monitoring.md#find-out-why-a-role-moved) prints,
 ///   with `time` in milliseconds since 1970
 Operations health_operations() {

@@ -12,6 +12,7 @@
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/storage_spaces.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -64,6 +65,9 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
       if (drain.wanted && is_draining(tx, cluster_id, number)) return Error::DrainInProgress;
       if (drain.wanted && !has_other_taker(world, number))
         return cause::keep(Error::NodeDown, "No other node can take the roles. A drain needs one that is up and not paused.");
+    }
+    if (drain.wanted) {
+      if (const Status healthy = require_healthy_spaces(tx, cluster_id); !healthy) return healthy;
     }
     const Record before = *row;
     row->set_number(value::kPaused, 1);

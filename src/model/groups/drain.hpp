@@ -18,6 +18,7 @@ using failover::DrainedGroups;
 // NodeNotFound; NodeDown: only a node that is up can be paused, and only drained if another takes groups.
 // Pausing twice changes nothing but for the drain. Of the target:
 // HostNodeNotAvailable; InvalidTargetHandle: it is the same node. DrainInProgress: an earlier drain goes on. IoPending: groups are on their way.
+// A drain also fails as require_healthy_spaces() does.
 Status pause_node(Context context, const std::string& cluster_id, std::uint32_t number, const Drain& drain = {});
 
 // Returns whether any group is still leaving the node.

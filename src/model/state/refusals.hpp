@@ -31,6 +31,7 @@ inline constexpr Error kBadEviction = from_win32(5939);     // ERROR_CLUSTER_EVI
 inline constexpr Error kBadNodeWeight = from_win32(5954);   // ERROR_CLUSTER_INVALID_NODE_WEIGHT
 inline constexpr Error kGroupQueued = from_win32(5959);     // ERROR_CLUSTER_GROUP_QUEUED
 inline constexpr Error kQuorumIsForced = from_win32(5974);  // ERROR_CLUSTER_UPGRADE_FIX_QUORUM_NOT_SUPPORTED
+inline constexpr Error kSpaceDegraded = from_win32(5987);   // ERROR_CLUSTER_SPACE_DEGRADED
 
 // Errors for an unmet prerequisite, such as a network, the cluster service or a free computer account.
 inline constexpr Error kNoNetworkPath = from_win32(53);          // ERROR_BAD_NETPATH
