@@ -1,12 +1,16 @@
-// The mapping of page numbers to keys keeps the contract of SQLite's page cache.
+// The mapping of page numbers to keys avoids high keys, and keeps the contract of SQLite's page cache.
 #include "store/sqlite/page_cache.hpp"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "store/sqlite/database.hpp"
+#include "store/sqlite/vfs.hpp"
+#include "stores.hpp"
 
 #if !defined(CLUS_SYSTEM_SQLITE)
 namespace clus::store::test {
@@ -15,10 +19,47 @@ namespace {
 constexpr unsigned kLockBytePage = 262'145;
 using Pages = std::vector<unsigned>;
 
+decltype(sqlite3_pcache_methods2::xRekey) g_builtin_rekey;
+Pages g_new_keys;
+
+void record_rekey(sqlite3_pcache* cache, sqlite3_pcache_page* entry, unsigned from, unsigned to) {
+  g_new_keys.push_back(to);
+  g_builtin_rekey(cache, entry, from, to);
+}
+
+// Shuts SQLite down, and gives it its built-in cache again. Returns the methods of that cache.
+sqlite3_pcache_methods2 reset_cache() {
+  sqlite3_shutdown();
+  sqlite3_pcache_methods2 methods{};
+  sqlite3_config(SQLITE_CONFIG_PCACHE2, &methods);
+  sqlite3_config(SQLITE_CONFIG_GETPCACHE2, &methods);
+  return methods;
+}
+
+TEST(ParkedPage, gets_no_key_beyond_the_end_of_the_file) {
+  sqlite3_pcache_methods2 recorder = reset_cache();
+  g_builtin_rekey = std::exchange(recorder.xRekey, record_rekey);
+  ASSERT_EQ(sqlite3_config(SQLITE_CONFIG_PCACHE2, &recorder), SQLITE_OK);
+  {
+    const SqliteLibrary library;
+    const Folder folder;
+    Database database(clus::test::utf8(folder / "test.db"), Database::Missing::Create, platform_vfs(), 10);
+    // Rows in scattered order make SQLite split pages in the middle of the tree, and sort their numbers.
+    database.exec(
+        "CREATE TABLE t(a INTEGER PRIMARY KEY, b);"
+        "WITH RECURSIVE n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n WHERE i < 500)"
+        "INSERT INTO t SELECT i * 211 % 503, zeroblob(900) FROM n");
+    EXPECT_FALSE(g_new_keys.empty());
+    const std::int64_t last_key = database.number("PRAGMA page_count") + 1;
+    EXPECT_EQ(std::ranges::count_if(g_new_keys, [&](unsigned key) { return key > last_key; }), 0);
+  }
+  reset_cache();
+}
+
 class PageCache : public testing::Test {
  protected:
   void SetUp() override {
-    sqlite3_shutdown();
+    reset_cache();
     configure_page_cache();
     ASSERT_EQ(sqlite3_config(SQLITE_CONFIG_GETPCACHE2, &methods_), SQLITE_OK);
     library_.emplace();
