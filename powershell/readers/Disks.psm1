@@ -34,7 +34,8 @@ function Read-NodeStorage([string] $Node, [string] $Cluster) {
     $absent = @($nodes | Where-Object { "$($_.State)" -notin 'Up', 'Paused' })
     @{
         Cluster = $Cluster; Nodes = $nodes; AbsentNodes = $absent.Name; Pool = $pool; Disks = $disks; DisksById = $byId
-        IsDegraded = $pool -and $absent; Works = $disks.State -notcontains 'Failed' -and (-not $pool -or $pool.State -eq 'Online')
+        IsDegraded = $pool -and $absent -and (Get-Cluster $Node).S2DEnabled
+        Works = $disks.State -notcontains 'Failed' -and (-not $pool -or $pool.State -eq 'Online')
     }
 }
 

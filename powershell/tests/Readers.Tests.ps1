@@ -52,7 +52,11 @@ Describe 'the readers' -Skip:$IsWindows -Tag 'on Windows, the commands of the sy
         & $read | Should -Be (, 'Warning' * 3)
         (Get-StorageJob -CimSession HVCLUSTER).JobState | Should -Contain Suspended
         (Get-HealthFault).FaultType | Should -Be Microsoft.Health.FaultType.Server.Isolated
-        { Suspend-ClusterNode HV2 -Drain -ErrorAction Stop } | Should -Throw '*space is in a degraded condition*'
+        $refusal = { Suspend-ClusterNode HV2 -Drain -ErrorAction Stop } | Should -Throw -PassThru
+        $refusal.Exception.InnerException.Message | Should -BeLike '*space is in a degraded condition*'
+        Disable-ClusterS2D -Confirm:$false
+        Get-StorageJob | Should -BeNullOrEmpty
+        (Suspend-ClusterNode HV2 -Drain).State | Should -Be Paused
     }
 
     It 'give each node the events that it has seen' {
