@@ -78,6 +78,11 @@ class Stages(unittest.TestCase):
         self.assertEqual([name for name, files in folders.items() if not self.has_rule(name, files)],
                          ["planted", "src/planted"], "add the folder to scripts/test-inputs.sh")
 
+    def test_help_describes_every_stage(self):
+        stages = self.stages("all")
+        self.assertEqual(self.run_script("--help")[0], 0)
+        self.assertEqual(re.findall(r"(?m)^  ([a-z0-9-]+) +\S", self.output), stages)
+
     def test_change_of_docs_runs_only_their_tests(self):
         self.assertEqual(self.affected_by("docs/page.md"), ["docs"])
         self.assertEqual(self.affected_by("docs/operations/deploy.md"), ["docs", "site-docs"])
