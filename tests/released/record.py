@@ -21,6 +21,7 @@ group create Batch
 resource create App --group Web --type 'Generic Service'
 resource create Site --group Web --type 'Generic Service' --needs App
 resource set App --private ServiceName=App
+resource set Site --private ServiceName=Site
 group set Web Description=Shop
 group online Web N1 --wait
 group move Web N2 --wait

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Stores a state as a release writes it, with what that release shows of it. README.md describes the files.
 
-  freeze.py lenient|unfinished|site BINARIES OUTPUT
+  freeze.py lenient|unfinished|verdicts|site BINARIES OUTPUT
 """
 import base64
 import contextlib
@@ -37,6 +37,10 @@ cluster create STRICT --node T1,T2 --ip 10.8.0.10/24
 --cluster STRICT resource create Web --group Web --type 'Generic Service'
 --cluster STRICT resource set Web --private ServiceName=web
 --cluster STRICT group online Web --wait"""
+VERDICTS = """
+fault add --resource Held --at lock
+node pause N2 --drain
+resource offline Third --wait"""
 AGENT = """#!/bin/sh
 case $1 in
   start) touch /run/mounted ;;
@@ -113,6 +117,25 @@ def unfinished(binaries: Path, state: Path, output: Path) -> None:
     write_answers(ask, ["BEFORE"], output / "unfinished.answers.xz")
 
 
+def verdicts(binaries: Path, state: Path, output: Path) -> None:
+    """Leaves a node that cannot join, a failed drain, a placeholder, and the timer of one resource."""
+    clusctl = binaries / "clusctl"
+    ask = answers.clusctl_in(clusctl, state)
+    scenario = {"scenario": {"nodes": {"N3": {"phase": "StartingClusSvc", "unreachable": True}}}}
+    configured(clusctl, state, scenario)("cluster create C1 --node N1,N2,N3 --ip 10.0.0.10/24")
+    staged = {"resources": {name: {"type": "Generic Service"} for name in ("First", "Second", "Third")}}
+    file = json.loads(ask("export"))
+    file["groups"].update(Staged={**staged, "node": "N1"},
+                          Locked={"node": "N2", "resources": {"Held": {"type": "File Server"}}})
+    (state / "file.json").write_text(json.dumps(file))
+    ask(shlex.join(["apply", str(state / "file.json")]))
+    play(ask, VERDICTS)
+    configured(clusctl, state, {"timeouts": {"online_ms": 3000}})("resource online Third")
+    write_database(state, output / "verdicts.db.xz")
+    time.sleep(4)
+    write_answers(ask, ["C1"], output / "verdicts.answers.xz")
+
+
 def keys_of_etcd(member_socket: Path) -> str:
     """Returns all keys that have no lease, in the format of site-keys.txt."""
     connection = http.client.HTTPConnection("localhost")
@@ -159,7 +182,7 @@ def site(binaries: Path, folder: Path, output: Path) -> None:
 
 
 if __name__ == "__main__":
-    KINDS = {"lenient": lenient, "unfinished": unfinished, "site": site}
+    KINDS = {"lenient": lenient, "unfinished": unfinished, "verdicts": verdicts, "site": site}
     if len(sys.argv) != 4 or sys.argv[1] not in KINDS:
         sys.exit(__doc__)
     Path(sys.argv[3]).mkdir(exist_ok=True)

@@ -135,6 +135,15 @@ class Unfinished(Case):
                 self.assertEqual([each["name"] for each in self.answer("cluster list")], ["AFTER"])
                 self.ask("cluster create BEFORE --node M1")
 
+    def test_a_timer_of_one_resource_runs_and_stored_verdicts_still_hold(self):
+        self.install(DATA / "b3bcd58c/verdicts.db.xz")
+        self.assertTrue(self.stores("FailsToJoin") and self.stores("Placeholder"))
+        self.expect_answers(answers.read(DATA / "b3bcd58c/verdicts.answers.xz"))
+        for line in "group offline Staged --wait", "group online Staged --wait", "clock advance 1h":
+            self.ask(line)
+        self.assertEqual([each["state"] for each in self.answer("node list")], ["Up", "Paused", "Down"])
+        self.assertEqual(self.answer("node get N2 DrainErrorCode"), {"DrainErrorCode": 5960})
+
     def test_a_backlog_completes_in_a_cluster_with_a_false_stage(self):
         self.install(LENIENT / "backlog.db.xz")
         self.assertTrue(self.stores("Backlog") and self.stores("Hidden"))
