@@ -75,6 +75,7 @@ class Build {
   }
 
   void create_and_destroy(benchmark::State& state) {
+    shift_rows();
     while (state.KeepRunning()) {
       HCLUSTER made = create("Other");
       needed(FUNCTION(DestroyCluster)(made, nullptr, nullptr, FALSE) == ERROR_SUCCESS);
@@ -84,6 +85,7 @@ class Build {
 
   template <int kNodes>
   void create_only(benchmark::State& state) {
+    shift_rows();
     while (state.KeepRunning()) {
       HCLUSTER made = create("Other", kNodes);
       state.PauseTiming();
@@ -108,6 +110,16 @@ class Build {
   }
 
  private:
+  // Replaces a cluster with one of another size. A creation writes 14 to 20 pages, depending on where its rows fall in
+  // the file, so one fixed layout would favor either build by chance.
+  void shift_rows() {
+    if (neighbor_ != nullptr) {
+      needed(FUNCTION(DestroyCluster)(neighbor_, nullptr, nullptr, FALSE) == ERROR_SUCCESS);
+      FUNCTION(CloseCluster)(neighbor_);
+    }
+    neighbor_ = create("Neighbor", 1 + shifts_++ % 32);
+  }
+
   void open_session() {
     create("Large", kManyNodes);
     if (const auto open = FUNCTION(ClusapiTestOpen)) needed(open(1, nullptr, nullptr, &session_) == ERROR_SUCCESS);
@@ -155,6 +167,8 @@ class Build {
                                     needed(FUNCTION(OpenClusterNode)(cluster_, u"CN2"))};
   std::vector<HGROUP> groups_;
   std::size_t moves_ = 0;
+  HCLUSTER neighbor_ = nullptr;
+  int shifts_ = 0;
   HCLUSTEST session_ = nullptr;  // null: the library has no test interface
 };
 
