@@ -46,7 +46,7 @@ def measure(nodes: int, groups: int) -> None:
             served.ctl("node down", node)
             command_ms.append(1000 * time.time() - begin_ms)
             shown_ms.append(page.script("return window.moved") - begin_ms)
-            served.ctl("node up --wait", node)
+            served.ctl("node up --wait --clear-quarantine", node)
     title = f"ui: {nodes} nodes, {groups} groups: from the start of node down to the move on the page"
     shown = statistics.median(shown_ms)
     print("figure", f"{title} / {LIMIT_MS} ms", spread(shown_ms), f"{LIMIT_MS} ms", f"{shown / LIMIT_MS:.2f}", sep="\t")
