@@ -7,6 +7,7 @@
 #include "model/state/computers/volume_paths.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
+#include "model/state/resources/storage_spaces.hpp"
 #include "model/top/health.hpp"
 #include "store/rules.hpp"
 
@@ -69,11 +70,12 @@ Result<Json> tell_volume_paths(const TestRequest& request) {
   return model::look<Json>(request.engine().model(), *id, [&](model::Transaction& tx) -> Result<Json> {
     Json all = Json::array();
     const auto nodes = request.arguments.value("nodes", std::vector<std::string>());
+    const model::Disks disks = model::read_disks(tx, *id);
     for (const model::VolumePaths& each : model::read_volume_paths(tx, *id, request.flag("all"), nodes))
       all.push_back({{"name", each.name},
                      {"id", each.id},
                      {"lostOn", each.lost_on},
-                     {"virtual", each.is_space},
+                     {"virtual", model::is_storage_space(tx, *id, *disks.of_resource(each.id))},
                      {"pooled", model::is_disk_of_pool(tx, *id, each.id)}});
     return all;
   });

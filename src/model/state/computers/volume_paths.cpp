@@ -7,7 +7,6 @@
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/resources/resource_rows.hpp"
-#include "model/state/resources/storage_spaces.hpp"
 
 namespace clus::model {
 namespace {
@@ -26,8 +25,7 @@ std::vector<VolumePaths> read_volume_paths(Transaction& tx, const std::string& c
                                            std::vector<std::string> nodes) {
   std::vector<VolumePaths> volumes;
   for (const VirtualDisk& disk : read_disks(tx, cluster_id))
-    if (of_all_disks || !disk.volume.empty())
-      volumes.push_back({disk.resource_id, disk.name, is_storage_space(tx, cluster_id, disk)});
+    if (of_all_disks || !disk.volume.empty()) volumes.push_back({disk.resource_id, disk.name});
   StoredFaults stored(tx, cluster_id);
   if (nodes.empty()) nodes = running_nodes(tx, cluster_id);
   for (const std::string& node : nodes) {

@@ -12,7 +12,6 @@ namespace clus::model {
 
 struct VolumePaths {
   std::string id, name;                // ID and name of the disk resource
-  bool is_space = false;               // the disk is a virtual disk of Storage Spaces Direct
   std::vector<std::string> lost_on{};  // names of the nodes that have no path to the disk
 };
 
