@@ -8,7 +8,8 @@
 namespace clus::store {
 
 // Installs the mapping of keys. Does nothing if SQLite is initialized or has the mapping already. The setting applies
-// to all users of that copy of SQLite, so it must not be made in the system's library.
+// to all users of that copy of SQLite, so it must not be made in the system's library. Not thread-safe:
+// SqliteLibrary calls this function under its lock.
 void configure_page_cache() noexcept;
 
 }  // namespace clus::store
