@@ -56,10 +56,20 @@ class Files(unittest.TestCase):
         self.assertTrue(files)
         for file in files:
             with self.subTest(file.parent.name), names.stored_cluster(file.parent) as state:
-                before = clusctl(state, "dump")
+                before, lasting = clusctl(state, "dump"), json.loads(file.read_text())
+                for node in lasting["nodes"].values():
+                    node.pop("failures", None)  # a failure expires after an hour, and the stored cluster keeps aging
                 for options in [], ["--prune"]:
-                    self.assertEqual(json.loads(clusctl(state, "apply", "--json", *options, file)), [])
+                    self.assertEqual(json.loads(clusctl(state, "apply", "--json", *options, "-", file=lasting)), [])
                 self.assertEqual(clusctl(state, "dump"), before)
+
+    def test_an_export_restores_the_failures_that_have_expired_since(self):
+        file = names.DATA / "b3bcd58c/exported.json"
+        with names.stored_cluster(file.parent) as state:
+            clusctl(state, "clock", "advance", "1h")
+            changes = json.loads(clusctl(state, "apply", "--json", file))
+            self.assertEqual([(each["name"], each["detail"]) for each in changes], [("N4", "failures: default -> 1")])
+            self.assertEqual(json.loads(clusctl(state, "export"))["nodes"]["N4"]["failures"], 1)
 
     def test_later_members_are_kept_unless_the_file_resets_them(self):
         with names.stored_cluster(names.DATA / "8d835bab") as state:
