@@ -13,6 +13,12 @@ std::string joined(const std::vector<std::string>& items, std::string_view separ
   return fmt::to_string(fmt::join(items, separator));
 }
 
+std::string to_hex(std::string_view bytes) {
+  std::string digits(2 * bytes.size(), '\0');
+  boost::algorithm::hex_lower(bytes, digits.begin());
+  return digits;
+}
+
 std::string to_hex(std::string_view bytes, std::string_view separator) {
   const auto* const first = reinterpret_cast<const unsigned char*>(bytes.data());
   return fmt::format("{:02x}", fmt::join(first, first + bytes.size(), separator));

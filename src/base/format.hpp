@@ -21,7 +21,8 @@ std::string joined(const Items& items, std::string_view separator, const TextOf&
 }
 
 // Convert between bytes and pairs of hexadecimal digits. The digits that are written are in lower case.
-std::string to_hex(std::string_view bytes, std::string_view separator = {});
+std::string to_hex(std::string_view bytes);
+std::string to_hex(std::string_view bytes, std::string_view separator);
 std::optional<std::string> from_hex(std::string_view digits);
 
 // Returns the bytes of a contiguous container.

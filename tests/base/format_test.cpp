@@ -11,6 +11,8 @@ namespace {
 TEST(Format, joins_empty_items_too) { EXPECT_EQ(joined({"", "b", ""}, ","), ",b,"); }
 
 TEST(Format, converts_bytes_to_digits_and_back) {
+  EXPECT_EQ(to_hex({"\x01\0\xFF", 3}), "0100ff");
+  EXPECT_EQ(to_hex(""), "");
   EXPECT_EQ(to_hex("\x01\xFF", ":"), "01:ff");
   EXPECT_EQ(from_hex("01fF"), "\x01\xFF");
   for (const char* wrong : {"0", "0g", "-1"}) EXPECT_EQ(from_hex(wrong), std::nullopt) << wrong;
