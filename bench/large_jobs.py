@@ -200,7 +200,7 @@ def lose_node(scene: Scene, waits: bool) -> None:
         scene.clusctl("node", "down", f"N{NODE}")
     with scene.timed() if waits else contextlib.nullcontext():
         scene.clusctl("wait", "settled")
-    scene.clusctl("node", "up", f"N{NODE}", "--wait")
+    scene.clusctl("node", "up", f"N{NODE}", "--wait", "--clear-quarantine")
     scene.send_groups_home()
 
 
