@@ -34,7 +34,7 @@ std::string offered_releases() {
   return names.replace(names.rfind(','), 1, " or");
 }
 
-const WindowsRelease& release_of(const OsVersion& version) {
+const WindowsRelease& release_of(OsVersion version) {
   return newest_release_that([&](const WindowsRelease& each) { return each.os <= version; });
 }
 

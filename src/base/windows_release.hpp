@@ -66,7 +66,7 @@ const WindowsRelease* find_release(std::string_view name);
 std::string offered_releases();
 
 // Returns the newest known release that is not newer than `version`, or the oldest release if all are newer.
-const WindowsRelease& release_of(const OsVersion& version);
+const WindowsRelease& release_of(OsVersion version);
 const WindowsRelease& release_of_cluster_version(std::uint32_t version);
 
 // Returns the cluster version of the oldest Windows release with at least this functional level. Falls back to the
