@@ -5,15 +5,16 @@ if(NOT WIN32)
     lookup_posix.c names_posix.c power_command_posix.c power_posix.c resolver_posix.c sanitizer_posix.c
     confine_posix.c host_changes_posix.c programs_posix.c self_confinement_posix.c startup_hook_posix.c
     file_hooks_posix.c fixture_posix.c listings_posix.c private_files_posix.c private_programs_posix.c
-    socket_hooks_posix.c test_variables_posix.c)
+    socket_hooks_posix.c test_variables_posix.c unhooked_programs_posix.c)
   target_link_libraries(clusapi_preload PRIVATE clus_public ${CMAKE_DL_LIBS})
   target_compile_definitions(clusapi_preload PRIVATE _GNU_SOURCE)
   target_compile_options(clusapi_preload PRIVATE ${clus_warnings} -fno-sanitize=all -U_FORTIFY_SOURCE)
   target_link_options(clusapi_preload PRIVATE -fno-sanitize=all LINKER:-Bsymbolic-functions)  # for fixture_posix.c
   set_target_properties(clusapi_preload PROPERTIES OUTPUT_NAME clusapi-preload UNITY_BUILD OFF)
   set_source_files_properties(file_hooks_posix.c PROPERTIES COMPILE_OPTIONS "-O2;-foptimize-sibling-calls")  # for dlopen()
-  clus_layer(preload SOURCES confine_posix.c portable/windows_programs.cpp HIDES deps::boost)  # for clusctl
-  set_source_files_properties(confine_posix.c PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
+  clus_layer(preload SOURCES confine_posix.c unhooked_programs_posix.c portable/windows_programs.cpp
+    HIDES deps::boost)  # for clusctl
+  set_source_files_properties(confine_posix.c unhooked_programs_posix.c PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
   return()
 endif()
 

@@ -155,12 +155,12 @@ static Use use_of_open(int flags) {
   if ((flags & O_TMPFILE) == O_TMPFILE) return kSetAttributes;
   if (is_exclusive(flags)) return kCreate;
   if (flags & O_TRUNC) return kOverwrite;
-  return (flags & O_ACCMODE) != O_RDONLY || (flags & O_CREAT) ? kWrite : kRead;
+  return (flags & O_ACCMODE) != O_RDONLY || (flags & O_CREAT) ? kWrite : kReadData;
 }
 
 static Use use_of_stream(const char* mode) {
   const size_t length = strcspn(mode, ",");
-  if (mode[0] == 'r') return memchr(mode, '+', length) ? kWrite : kRead;
+  if (mode[0] == 'r') return memchr(mode, '+', length) ? kWrite : kReadData;
   return memchr(mode, 'x', length) ? kCreate : mode[0] == 'w' ? kOverwrite : kWrite;
 }
 

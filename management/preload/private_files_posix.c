@@ -287,6 +287,7 @@ static bool changes_nothing(const Place* place, Use use) {
   const mode_t mode = place->own ? place->own : place->of_host;
   switch (use) {
     case kRead:
+    case kReadData:
       return true;
     case kCreate:
     case kMakeEntry:
@@ -386,9 +387,33 @@ static bool read_marker(const char* key, char path[PATH_MAX]) {
   return NEXT(readlink)(marker.text, path, PATH_MAX - 1) > 0;
 }
 
+/* The keys of the markers of opened files are neither paths nor names. */
+static const char kAnyInode[] = "inode/";
+
+typedef struct {
+  char text[sizeof kAnyInode + 16];
+} InodeKey;
+
+/* Returns the key under which a file is marked as opened. The key stays the same when the file is renamed. */
+static InodeKey inode_key_of(const char* path) {
+  struct stat status = {0};
+  NEXT(fstatat)(AT_FDCWD, path, &status, AT_SYMLINK_NOFOLLOW);
+  InodeKey key;
+  append_number(stpcpy(key.text, kAnyInode), status.st_ino, 16);
+  return key;
+}
+
+static void note_access(const Place* place, Use use) {
+  const bool reaches_data = use == kReadData || use == kWrite || use == kSetAttributes; /* the last is also link() */
+  if (reaches_data && S_ISREG(place->of_host) && is_file_of_user(place)) mark(inode_key_of(host_path(place)).text, ".");
+}
+
+void note_unhooked_program(const char* file) { mark(kAnyInode, file); }
+
 static bool may_delete(const Place* place) {
   char copy[PATH_MAX] = "";
   if (!S_ISREG(place->of_host) || !is_file_of_user(place)) return true;
+  if (!is_marked(inode_key_of(host_path(place)).text) && !is_marked(kAnyInode)) return true;
   if (!read_marker(strrchr(host_path(place), '/') + 1, copy) && !read_marker(kAnyName, copy)) return true;
   explain_denial("One of your files cannot be deleted, because it may have been copied to the discarded file ", copy);
   return fail_with(EACCES);
@@ -423,6 +448,7 @@ const char* private_path(int at, const char* path, Use use, LastLink link, PathB
   const int error = errno;
   Place place = {.in_layer = buffer->text};
   const Walk result = resolve(at, path, link, &place);
+  if (result == kFound) note_access(&place, use);
   if (result == kFound && !changes_nothing(&place, use) && !is_kept(host_path(&place))) {
     if (denies_changes) return deny(host_path(&place));
     if (!prepare_change(&place, use)) return kRefused;

@@ -6,6 +6,7 @@
  *   LAYER/root/PATH   the changed or new file PATH, or a folder that leads to one
  *   LAYER/HASH        a link to PATH, which says that the host's PATH was deleted or renamed, with all below it
  *   LAYER/NAMEHASH    a link to a discarded file that may be a copy of the user's files of that name
+ *   LAYER/INODEHASH   says that a program has opened or linked one of the user's kept files
  *
  * A folder that the host has keeps its identity, and listings_posix.c adds the layer's entries to its listing.
  *
@@ -17,7 +18,8 @@
 
 /* What a call does with a path. */
 typedef enum {
-  kRead,
+  kRead,          /* reads a folder, or a file's attributes */
+  kReadData,      /* opens a file for reading */
   kCreate,        /* fails if the path exists */
   kMakeEntry,     /* as kCreate, but of a folder, a symbolic link or a special file, which holds no data */
   kWrite,         /* opens a file for writing, and may create it */
@@ -42,10 +44,13 @@ bool has_private_files(void);
 
 /* Returns the path that a call must use instead of `path`, which is relative to the folder `at`. The result is `path`
  * itself or lies in `buffer`. Prepares the layer for `use`. If the call must fail, sets errno and returns kRefused.
- * Refuses to delete a file that the user had before the test, if the program may have copied the file into the layer:
- * a move by copying and deleting would lose the file. */
+ * Refuses to delete a file that the user had before the test, if the program has opened the file and may have
+ * copied it into the layer: a move by copying and deleting would lose the file. */
 const char* private_path(int at, const char* path, Use use, LastLink link, PathBuffer* buffer);
 extern const char kRefused[];
+
+/* Records that a program starts whose calls bypass the hooks, and which may therefore read any file unseen. */
+void note_unhooked_program(const char* file);
 
 /* As private_path() for kSetAttributes, but of an open file. Returns null if the call may use the descriptor. */
 const char* private_path_of_open_file(int file, PathBuffer* buffer);

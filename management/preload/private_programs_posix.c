@@ -5,6 +5,7 @@
 
 #include "posix.h"
 #include "programs_posix.h"
+#include "unhooked_programs_posix.h"
 
 enum { kWordsOfInterpreter = 3 }; /* the interpreter, its option and the script */
 
@@ -40,6 +41,7 @@ void find_private_program(const char* file, bool searches, char* const* argument
     file = found->located;
   }
   found->file = private_path(AT_FDCWD, file, kRead, kLinkTarget, &found->program);
+  if (bypasses_c_library(found->file)) note_unhooked_program(file);
   char* const interpreter = read_first_line(found->file, found->first_line, sizeof found->first_line);
   if (!interpreter) return;
   char* const end = interpreter + strcspn(interpreter, " \t");

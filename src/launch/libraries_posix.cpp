@@ -1,9 +1,7 @@
 #include "launch/libraries_posix.hpp"
 
 #include <dlfcn.h>
-#include <link.h>
 
-#include <cstring>
 #include <fstream>
 #include <stdexcept>
 
@@ -80,23 +78,6 @@ void link_libraries(const std::filesystem::path& source, const std::filesystem::
 
 void* load_hooks(const std::filesystem::path& folder) {
   return dlopen((folder / "libclusapi-preload.so").c_str(), RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
-}
-
-bool bypasses_c_library(const std::string& program) {
-  constexpr std::size_t kExamined = 8192;  // the program headers and the notes are at the start of the file
-  std::string start(kExamined, 0);
-  std::ifstream(program, std::ios::binary).read(start.data(), kExamined);
-  if (!start.starts_with(ELFMAG)) return false;
-  ElfW(Ehdr) header{};
-  std::memcpy(&header, start.data(), sizeof header);
-  bool has_loader = false;
-  for (std::size_t i = 0, at = header.e_phoff; i < header.e_phnum && at < kExamined - sizeof(ElfW(Phdr)); ++i) {
-    ElfW(Phdr) part{};
-    std::memcpy(&part, start.data() + at, sizeof part);
-    has_loader |= part.p_type == PT_INTERP;
-    at += header.e_phentsize;
-  }
-  return !has_loader || start.find(std::string_view("\4\0\0\0Go\0\0", 8)) != std::string::npos;  // Go's build ID note
 }
 
 bool is_under_wsl() { return !config::variable_called("WSL_DISTRO_NAME").empty(); }

@@ -17,7 +17,4 @@ void offer_libraries(const Installation& installation, const std::filesystem::pa
 // Loads libclusapi-preload.so from `folder` without changing this process, and returns the handle of dlopen().
 void* load_hooks(const std::filesystem::path& folder);
 
-// Returns whether a program makes its system calls without the C library that the hooks precede: a static or Go one.
-bool bypasses_c_library(const std::string& program);
-
 }  // namespace clus::launch

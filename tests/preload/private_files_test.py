@@ -133,8 +133,13 @@ class PrivateFiles(unittest.TestCase):
     def test_file_of_the_user_is_not_moved_where_it_would_vanish(self):
         time.sleep(0.05)  # the times of files are coarse
         python = f"{sys.executable} -Sc \"import shutil; shutil.move('file', '{self.home}/documents')\""
+        code = '#include <stdio.h>\nint main(void) { return putchar(getc(fopen("file", "r"))) == EOF; }'
+        subprocess.run(["cc", "-static", "-xc", "-", "-o", self.root / "static"], input=code, text=True, check=True)
         for line in ("mv file ~/documents", python, "cp file ~/.cache && rm file", "cp file /tmp && rm file",
-                     python.replace("documents", ".cache/other"), "mkdir ~/old && tar cf ~/old/all.tar . && rm -r *"):
+                     python.replace("documents", ".cache/other"), "mkdir ~/old && tar cf ~/old/all.tar . && rm -r *",
+                     "text=$(cat <file) && echo $text >~/new && rm file", "cat <>file >~/new && rm file",
+                     "cp file ~/new && mv file old && rm old || { mv old file; exit 1; }",
+                     "ln file ~/new && rm file", "../static >~/new && rm file"):
             with self.subTest(line):
                 done = self.shell(AS_NODE, line)
                 self.assertRegex(done.stderr, "One of your files (would be lost|cannot be deleted).* /.*--writable")
@@ -147,6 +152,11 @@ class PrivateFiles(unittest.TestCase):
         done = self.shell(AS_NODE, "set -e; touch ~/.cache/new $(mktemp -d /tmp/XXXXXX)/a ~/a.gcda; mkdir ~/logs; "
                                    "rm file; touch ~/report own; rm own")
         self.assertEqual((done.returncode, [each.name for each in self.work.iterdir()]), (0, ["folder"]), done)
+
+    def test_discarded_log_does_not_keep_a_program_from_deleting_files_that_it_has_not_opened(self):
+        time.sleep(0.05)
+        done = self.shell(AS_NODE, "set -e; cat file >~/log; ls -lR >>~/log; rm -r folder")
+        self.assertEqual((done.returncode, [each.name for each in self.work.iterdir()]), (0, ["file"]), done)
 
     def test_file_in_a_new_folder_is_named_or_kept(self):
         done = self.shell(AS_NODE, "mkdir ../reports && touch ../reports/junit.xml ../reports/a.profraw")

@@ -14,8 +14,8 @@
 #if !defined(_WIN32)
 #include <unistd.h>
 
-#include "launch/libraries_posix.hpp"
 #include "preload/confine_posix.h"
+#include "preload/unhooked_programs_posix.h"
 #endif
 
 namespace clusctl::explore {
@@ -34,8 +34,8 @@ bool needs_copy([[maybe_unused]] const Call& call) {
 #if defined(_WIN32)
   return true;
 #else
-  return confines_files(environ) && (preload_of(call) == Preload::Off ||
-                                     clus::launch::bypasses_c_library(clus::launch::locate_program(call.words[0])));
+  return confines_files(environ) &&
+         (preload_of(call) == Preload::Off || bypasses_c_library(clus::launch::locate_program(call.words[0]).c_str()));
 #endif
 }
 
