@@ -46,6 +46,7 @@ class Applier {
   bool is_paused(const std::string& node) const;
   void resume(const std::string& node);
   void move_group(const std::string& group, const std::string& node);
+  bool needs_admission(const Object& group) const;
   void place_group(const Object& group, const std::string& name);
   void pin_again(const Object& group);
   void admit(const Opened& resource, const std::string& node);

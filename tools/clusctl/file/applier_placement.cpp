@@ -46,13 +46,27 @@ void Applier::move_group(const std::string& group, const std::string& node) {
   check_begun(MoveClusterGroup(opened.group(), target.node()));
 }
 
+// Returns whether the file assigns the group to a node that may not own some of its offline resources. The group can
+// move to that node, and start its other resources there, only while the node is a possible owner of them all.
+bool Applier::needs_admission(const Object& group) const {
+  return group.places.contains("node") && !can_run_on(wanted_, group, group.node) &&
+         can_be_on(wanted_, group, group.node);
+}
+
 // Begins to move a group or shared volume to its desired node. Temporarily clears the group properties that could
 // prevent the move, except on an existing group of a real cluster.
 void Applier::place_group(const Object& group, const std::string& name) {
   at(group, "node");
-  const bool is_stated = group.places.contains("node") && can_run_on(wanted_, group, group.node);
+  const bool is_stated = group.places.contains("node") && can_be_on(wanted_, group, group.node);
   if (!is_stated && !differs(group, "node")) return;
   wait_for(name);  // a pending group refuses to move, and may be about to leave its node
+  if (needs_admission(group))
+    for (const Object& each : resources_in(group)) {
+      if (may_own(group.node, each)) continue;
+      const Opened resource(cluster_, Sort::Resource, each.name);
+      stop(resource);
+      admit(resource, group.node);
+    }
   if (same_name(owner_of(open_group(cluster_, name).group()), group.node)) return;
   const bool may_unpin = group.sort == Sort::Group && !(present_.is_real && group.present);
   if (const Object pins = pins_of(group); may_unpin && !pins.common.empty()) {
@@ -111,7 +125,7 @@ void Applier::move_resource(const Opened& resource, const std::string& group) {
 
   stop(resource);
   admit(resource, owner_of(target.group()));
-  const std::string name = tasks::free_name(tasks::Handle(cluster_), "Resource in transit");
+  const std::string name = clus::tasks::free_name(clus::tasks::Handle(cluster_), "Resource in transit");
   owned(CreateClusterGroup(cluster_, wide(name).c_str()), CloseClusterGroup);
   const Handle carrier = open_group(cluster_, name);
   const auto change = [&](const Handle& beside, const Handle& to) {

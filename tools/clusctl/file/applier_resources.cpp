@@ -347,15 +347,21 @@ void Applier::set_states() {
   release_from_rules();
   for_all([&](const Object& group, const std::string& name) { place_group(group, name); });
   for (const Object* group : unpinned_) pin_again(*group);
+  std::set<const Object*> admitted;  // groups whose resources lose possible owners only after the start
+  for (const auto& [group, name] : touched)
+    if (group->sort == Sort::Group && needs_admission(*group)) admitted.insert(group);
   walk(wanted_, [&](const Object& object, const Object& group) {
     if (is_for_other_node(wanted_, group, object) &&
         same_name(owner_of(open_group(cluster_, group.name).group()), group.node))
       stop(Opened(cluster_, Sort::Resource, object.name));
-    if (object.sort == Sort::Resource || object.sort == Sort::Volume) set_owners(object, false);
+    if (object.sort == Sort::Volume || (object.sort == Sort::Resource && !admitted.contains(&group)))
+      set_owners(object, false);
   });
   if (options_.is_preflight) return;
   for_all([&](const Object& group, const std::string&) { start(group); });
   for_all([&](const Object& group, const std::string&) { finish_states(group); });
+  for (const Object* group : admitted)
+    for (const Object& each : group->resources) set_owners(each, false);
   for (const auto& [group, name] : touched) {
     // Skip resources that were already Failed, because warn_of_old_failures() reports them.
     for (const Object& each : resources_in(*group))

@@ -141,7 +141,7 @@ void check_quorum(const Index& index, Object& cluster) {
 }
 
 void check_owner(const Object& cluster, const Object& group) {
-  if (!group.node.empty() && !can_run_on(cluster, group, group.node))
+  if (!group.node.empty() && !can_be_on(cluster, group, group.node))
     refuse(group.place_of("node"), group.node + " is not among the possible owners of all its resources");
 }
 

@@ -203,7 +203,7 @@ void condense(Object& cluster) {
   drop_implied_versions(cluster);
   for (Objects* owned : {&cluster.groups, &cluster.volumes})
     for (Object& each : *owned)
-      if (each.node == default_node(cluster, each) || !can_run_on(cluster, each, each.node)) each.node.clear();
+      if (each.node == default_node(cluster, each) && can_run_on(cluster, each, each.node)) each.node.clear();
   walk(cluster, [&](Object& object, Object& container) {
     drop_implied_properties(cluster, object);
     drop_keys_on_the_way(object.registry);

@@ -92,6 +92,7 @@ struct Object {
   std::string id{};                            // the existing object's ID, set by survey()
   bool is_real = false;                        // whether the cluster runs on real machines instead of being simulated
   bool is_failed = false;                      // whether the resource was Failed when survey() read it
+  bool is_stopped = false;                     // whether the resource was Offline when survey() read it
 
   // The existing object that merge() matched to this one, or null if this object is new.
   const Object* present = nullptr;

@@ -1,4 +1,5 @@
 // Implements `clusctl export`, which writes a cluster's configuration as a cluster file.
+#include <algorithm>
 #include <cstdio>
 #include <set>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "defaults.hpp"
 #include "files.hpp"
 #include "model/catalog/standard_types.hpp"
+#include "possible_owners.hpp"
 #include "printing/messages.hpp"
 #include "printing/progress.hpp"
 #include "printing/text.hpp"
@@ -40,8 +42,16 @@ void drop_secrets(Object& cluster, Names& losses) {
   });
 }
 
+// Returns whether the file can name the group's node. It must not if the group waits for a node that can run it,
+// because `apply` would start the group where it is.
+bool may_name_node(const Object& cluster, const Object& group) {
+  const auto waits = [](const Object& each) { return !each.offline && each.is_stopped; };
+  return can_run_on(cluster, group, group.node) ||
+         (can_be_on(cluster, group, group.node) && std::ranges::none_of(resources_in(group), waits));
+}
+
 // Repairs what Windows allows but `apply` would refuse, and records each case in `losses`: reserved or duplicate drive
-// letters, disks without an ID, and addresses on unknown networks.
+// letters, disks without an ID, addresses on unknown networks, and owners that cannot run their group.
 void drop_what_cannot_be_rebuilt(Object& cluster, Names& losses) {
   std::set<std::string> letters;
   walk(cluster, [&](Object& object, Object&) {
@@ -52,6 +62,8 @@ void drop_what_cannot_be_rebuilt(Object& cluster, Names& losses) {
       put(object.own, number_setting("DiskIdType", 1));
       losses.push_back(loss_of(object, "the id of its disk, which it does not report. The file assigns one."));
     }
+    if (!object.node.empty() && !may_name_node(cluster, object))
+      losses.push_back(loss_of(object, "its node " + std::exchange(object.node, {}) + ", which cannot run it."));
     const std::string network = clus::model::is_address_type(object.type) ? text_of(object.own, "Network") : "";
     if (network.empty() || named(cluster.networks, network)) return;
     object.own.erase("NETWORK");

@@ -283,6 +283,7 @@ class Survey {
     resource.offline = same_name(name, cluster_.witness) ? !is_wanted && state == ClusterResourceOffline
                                                          : is_offline(is_wanted, state, may_start);
     resource.is_failed = state == ClusterResourceFailed;
+    resource.is_stopped = state == ClusterResourceOffline;
     resource.owners = owners_unless_all(opened.resource());
     return resource;
   }
@@ -408,6 +409,7 @@ class Survey {
       resource.type = each.type;
       resource.offline = is_offline(keep_reported(each, resource), each.state, !group.offline);
       resource.is_failed = each.state == ClusterResourceFailed;
+      resource.is_stopped = each.state == ClusterResourceOffline;
       resource.owners = each.owners;
       keep_needs(each.dependencies, resource);
     }

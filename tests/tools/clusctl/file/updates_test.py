@@ -112,6 +112,27 @@ class Placement(Updates):
         self.assertEqual(self.places(), {"App": "Online on N2", "Disk": "Online on N3", "Sql": "Online on N3"})
         self.assertEqual(self.history(), history)
 
+    def test_group_is_on_a_node_that_may_not_own_its_offline_resource(self):
+        disk = self.web["resources"]["Disk"]
+        disk["possibleOwners"] = ["N1"]
+        self.assertIn("N2 is not among the possible owners", self.ctl.run("apply", self.ctl.save(self.file)).stderr)
+        disk["offline"] = True
+        for node in "N2", "N3":  # a new group, and then a move
+            self.web["node"] = node
+            self.assertEqual(self.warnings(), "")
+            self.assertEqual(self.places(),
+                             {"App": f"Online on {node}", "Disk": f"Offline on {node}", "Sql": "Online on N3"})
+            self.assertEqual(self.ctl.exported(), self.file)
+
+    def test_export_warns_of_a_group_that_waits_for_a_possible_owner(self):
+        self.web["resources"]["Disk"].update(possibleOwners=["N2"], offline=True)
+        self.ctl.apply(self.file)
+        self.ctl("node", "down", "N2", "--wait")
+        done, other = self.ctl.run("export"), self.new_state()
+        self.assertRegex(done.stderr, r'Omitted from group "Web": its node N[13], which cannot run it')
+        other.apply(done.stdout)
+        self.assertEqual(other.shown("resource", "show", "App")["state"], "Offline")
+
     def test_volume_add_leaves_the_role_where_it_is(self):
         self.web["resources"]["Disk"]["possibleOwners"] = ["N2"]
         self.ctl.apply(self.file)
