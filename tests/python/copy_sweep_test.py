@@ -11,6 +11,7 @@ import subprocess
 import sys
 import unittest
 
+import clusapi
 from sweep_answers import answers_of, differences, subjects_of
 from sweep_lab import EmptyLab, Sweep, excused
 
@@ -63,6 +64,12 @@ class Lab(EmptyLab):
 
     def shown(self, *words):
         return json.loads(self(*words, "--json"))
+
+    def cancel_starts_that_await_providers(self):
+        for group in self.shown("group", "list"):
+            status = self.run("group", "get", "--", group["name"], "StatusInformation").stdout
+            if int(status) & clusapi.constants.CLUSGRP_STATUS_WAITING_FOR_DEPENDENCIES:
+                self("group", "offline", "--", group["name"])
 
     def answers(self):
         """Returns the answers, with names in place of the IDs, which each cluster chooses anew."""
@@ -119,6 +126,7 @@ class Copies(Sweep):
                 for resource in lab.shown("resource", "list"):  # a copy would start a failed resource again
                     if resource["state"] == "Failed":
                         lab.run("resource", "offline", "--", resource["name"])
+                lab.cancel_starts_that_await_providers()  # a copy would not wait
             with self.subTest(CLUS_FIRST_SEED=seed):
                 self.compare(build)
 

@@ -67,6 +67,15 @@ bool is_offline(bool is_wanted, CLUSTER_RESOURCE_STATE state, bool may_start) {
   return !is_wanted || (!may_start && (state == ClusterResourceOffline || state == ClusterResourceOfflinePending));
 }
 
+// Returns whether a resource of the group is offline although its own PersistentState is online and the group's is not.
+// Only the group's status tells whether such a resource waits to start.
+bool may_wait_to_start(const ReportedGroup& group) {
+  const auto is_wanted = [](const Reported& each) { return number_of(each.common, "PersistentState") != 0; };
+  return !is_wanted(group) && std::ranges::any_of(group.resources, [&](const ReportedResource& each) {
+    return is_wanted(each) && each.state == ClusterResourceOffline;
+  });
+}
+
 // Replaces the resource IDs in a group's dependencies with resource names.
 void name_dependencies(Object& group) {
   std::map<std::string, std::string> names;  // resource names by case-folded ID
@@ -379,13 +388,13 @@ class Survey {
   }
 
   // Returns whether the "group settings" reply describes this group completely. Core resources, the witness, disks and
-  // shared volumes also need control codes.
+  // shared volumes also need control codes, and so does a start that waits.
   bool is_ordinary(const ReportedGroup& group) const {
     const auto is_special = [&](const ReportedResource& each) {
       return each.type == kDiskType || same_name(each.name, cluster_.witness);
     };
     return group.type != ClusGroupTypeCoreCluster && group.type != ClusGroupTypeSharedVolume &&
-           std::ranges::none_of(group.resources, is_special);
+           std::ranges::none_of(group.resources, is_special) && !may_wait_to_start(group);
   }
 
   // Copies the reported properties into `object`. Returns whether its PersistentState is online.
@@ -425,7 +434,8 @@ class Survey {
     }
     Object group{Sort::Group, name};
     group.type = group_type_word(type);
-    group.offline = number_of(read_object(opened, group), "PersistentState") == 0;
+    const Settings properties = read_object(opened, group);
+    group.offline = number_of(properties, "PersistentState") == 0;
     group.node = owner_of(opened.group());
     group.owners = preferred_owners(opened.group());
     if (CLUS_FIND_FUNCTION(OpenClusterGroupSet)) {
@@ -434,7 +444,8 @@ class Survey {
         group.needed_sets = names_if_known(opened, CLUSCTL_GROUP_GET_PROVIDER_GROUPSETS);
       });
     }
-    read_resources(resources, !group.offline, group);
+    const bool waits = (number_of(properties, "StatusInformation") & CLUSGRP_STATUS_WAITING_TO_START) != 0;
+    read_resources(resources, !group.offline || waits, group);
     cluster_.groups.push_back(std::move(group));
   }
 

@@ -59,6 +59,16 @@ class Export(Case):
         self.assertEqual(self.ctl.exported()["groups"], groups)
         self.assertEqual(self.ctl.run("export", program=self.with_microsofts_names()).returncode, 1)
 
+    def test_resource_that_waits_to_start_is_not_exported_as_offline(self):
+        service = {"type": "Generic Service"}
+        groups = {"Db": {"offline": True},
+                  "Web": {"offline": True, "needs": ["Db"], "resources": {"A": service, "B": service}}}
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "groups": groups})
+        self.ctl("resource", "online", "A")
+        self.assertEqual(self.ctl.exported()["groups"]["Web"],
+                         {"needs": ["Db"], "resources": {"A": service, "B": {**service, "offline": True}}})
+        self.assertEqual(self.ctl.apply(self.ctl("export")), UNCHANGED)
+
     def test_secrets_are_left_out_unless_asked_for_and_outlast_an_apply(self):
         self.ctl.apply(SECRETS)
         done = self.ctl.run("export")
