@@ -194,7 +194,8 @@ void normalize(Object& cluster) {
     else
       normalize_nodes(cluster, object.owners);
     normalize_nodes(cluster, object.on_nodes);
-    for (Names* names : {&object.members, &object.member_volumes, &object.needed_groups, &object.needed_sets})
+    if (object.sort != Sort::Set) std::ranges::sort(object.members);
+    for (Names* names : {&object.member_volumes, &object.needed_groups, &object.needed_sets})
       std::sort(names->begin(), names->end());
   });
 }

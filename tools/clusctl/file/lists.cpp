@@ -1,4 +1,6 @@
 // The commands that list shared volumes, group sets and affinity rules.
+#include <algorithm>
+
 #include "actions.hpp"
 #include "cluster/records.hpp"
 #include "printing/print.hpp"
@@ -29,7 +31,8 @@ int list_sets(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   Json rows = Json::array();
   for (const std::string& name : clus::tasks::sorted_names(names_of_sets(cluster.cluster()))) {
-    const Object set = survey_set(cluster.cluster(), name);
+    Object set = survey_set(cluster.cluster(), name);
+    std::ranges::sort(set.members);
     rows.push_back(Json::object({{"name", set.name}, {"groups", set.members}, {"needsSets", set.needed_sets}}));
   }
   return print_rows(call, {{"Name", "name"}, {"Groups", "groups"}, {"Needs", "needsSets"}}, rows);

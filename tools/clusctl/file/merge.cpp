@@ -10,6 +10,7 @@
 #include "membership.hpp"
 #include "merge_faults.hpp"
 #include "model/catalog/standard_types.hpp"
+#include "ordering.hpp"
 #include "possible_owners.hpp"
 #include "printing/text.hpp"
 #include "settings.hpp"
@@ -35,6 +36,7 @@ class Merge {
     });
     keep_state_of_cluster();
     keep_volumes_of_rules();
+    keep_order_of_sets();
     merge_membership(wanted_, present_);
     merge_access(wanted_, present_);
     for (Object& node : wanted_.nodes) fill_interfaces(node);
@@ -166,6 +168,17 @@ class Merge {
       rule.member_volumes.clear();
       for (const std::string& name : rule.present->member_volumes)
         if (const Object* const volume = named(wanted_.volumes, name)) rule.member_volumes.push_back(volume->name);
+    }
+  }
+
+  // A set lists its groups in the order in which they joined, so the file decides only the order of new members.
+  void keep_order_of_sets() {
+    for (Object& set : wanted_.sets) {
+      if (!set.present) continue;
+      const Names& old = set.present->members;
+      const Names joining = missing_in(old, set.members), leaving = missing_in(set.members, old);
+      set.members = missing_in(leaving, old);
+      set.members.insert(set.members.end(), joining.begin(), joining.end());
     }
   }
 

@@ -1,6 +1,6 @@
 #include "ordering.hpp"
 
-#include <algorithm>
+#include <set>
 
 #include "client/any_order.hpp"
 #include "difference.hpp"
@@ -11,8 +11,9 @@
 namespace clusctl::file {
 
 Names missing_in(const Names& others, const Names& some) {
-  Names missing;
-  std::set_difference(some.begin(), some.end(), others.begin(), others.end(), std::back_inserter(missing));
+  const std::set<std::string> known(others.begin(), others.end());
+  Names missing = some;
+  std::erase_if(missing, [&](const std::string& name) { return known.contains(name); });
   return missing;
 }
 

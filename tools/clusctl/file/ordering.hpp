@@ -7,7 +7,7 @@
 
 namespace clusctl::file {
 
-// Returns the names in `some` that are not in `others`. Both lists must be sorted.
+// Returns the names in `some` that are not in `others`. They keep their order.
 Names missing_in(const Names& others, const Names& some);
 
 // Makes the group or set `dependent` depend on the groups and sets that `providers` lists as needed.

@@ -136,7 +136,6 @@ class Survey {
     if (number_of(read_object(opened, set), "IsAvailabilitySet") != 0) lose(set, "its fault and update domains.");
     set.members = names_if_known(opened, CLCTL_GROUPSET_GET_GROUPS);
     set.needed_sets = names_if_known(opened, CLCTL_GROUPSET_GET_PROVIDER_GROUPSETS);
-    std::ranges::sort(set.members);
     std::ranges::sort(set.needed_sets);
     return set;
   }

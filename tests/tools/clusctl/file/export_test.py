@@ -69,6 +69,16 @@ class Export(Case):
                          {"needs": ["Db"], "resources": {"A": service, "B": {**service, "offline": True}}})
         self.assertEqual(self.ctl.apply(self.ctl("export")), UNCHANGED)
 
+    def test_groups_of_a_set_keep_the_order_in_which_they_joined(self):
+        def file(*members):
+            return {"name": "C1", "nodes": {"N1": {}}, "groups": {name: {} for name in "ABCD"},
+                    "groupSets": {"S": {"groups": list(members)}}}
+        self.ctl.apply(file("D", "C", "B"))
+        self.assertEqual(self.ctl.exported(), file("D", "C", "B"))
+        self.assertEqual(self.ctl.apply(file("B", "C", "D")), UNCHANGED)
+        self.ctl.apply(file("A", "B", "D"))
+        self.assertEqual(self.ctl.exported(), file("D", "B", "A"))
+
     def test_secrets_are_left_out_unless_asked_for_and_outlast_an_apply(self):
         self.ctl.apply(SECRETS)
         done = self.ctl.run("export")
