@@ -26,7 +26,7 @@ Describe 'the job on a free computer' {
         'for each node.group.moves.True', 'for each node.dependent.after the move.state 2', 'offline witness.call.result.0'
         'com-apartment.call.result.0', 'early-add.at once.result.0', 'closed-cluster-handle.call.result.0'
         'wmi-flags.call.result.ExecQuery 0, InstancesOf 0', 'callback returns FALSE.call.result.0'
-        'one property at a time.CommandLine first.results.0 0', 'one property at a time.CurrentDirectory first.results.0 0'
+        'one property at a time.CommandLine first.results.13 13', 'one property at a time.CurrentDirectory first.results.13 13'
         '20 characters.long DnsName.DnsName.TWENTY-LETTERS-LONG1', 'objects of a new cluster.cluster.groups.Available Storage, Cluster Group'
         'with a name.cluster.resources.IP Address, Network Name', 'running.GetNodeClusterState.19', 'stopped.GetNodeClusterState.3'
         'stopped.start type.2', 'stopped.has the key Cluster.False', 'stopped.OpenCluster.1753'
