@@ -81,6 +81,10 @@ class TwoNodes(VotingSite):
             "West": {"type": "Generic Application", "possibleOwners": ["n2"]},
             "Front": {"type": "Generic Application", "needs": [["East", "West"]]}}}
         self.assertIn("n1 is not among the possible owners", self.apply(cluster, 1))
+        cluster = json.loads(exported)
+        cluster["sharedVolumes"] = {"Data": {"node": "n2", "offline": True, "possibleOwners": ["n1"],
+                                             "private": {"DiskSignature": 7}}}
+        self.assertIn("n2 is not among the possible owners", self.apply(cluster, 1))
         self.assertEqual(self.ctl("export"), exported)
 
     def the_witness_becomes_a_node(self):

@@ -264,9 +264,10 @@ class Merge {
     const Object* const witness = Index(wanted_).find(Sort::Resource, wanted_.witness);
     if (witness && witness->place.line != 0 && witness->offline)
       refuse(witness->place, "the witness of a real cluster has to be online");
-    for (const Object& group : wanted_.groups)
-      if (group.places.contains("node") && !can_run_on(present_, group, group.node))
-        refuse(group.place_of("node"), group.node + " is not among the possible owners of all its resources");
+    for (const Objects* owned : {&wanted_.groups, &wanted_.volumes})
+      for (const Object& each : *owned)
+        if (each.places.contains("node") && !can_run_on(present_, each, each.node))
+          refuse(each.place_of("node"), each.node + " is not among the possible owners of all its resources");
   }
 
   Object& wanted_;
