@@ -13,6 +13,7 @@
 
 #include "posix.h"
 #include "programs_posix.h"
+#include "unhooked_programs_posix.h"
 
 const char kRefused[] = "";
 
@@ -391,29 +392,39 @@ static bool read_marker(const char* key, char path[PATH_MAX]) {
 static const char kAnyInode[] = "inode/";
 
 typedef struct {
-  char text[sizeof kAnyInode + 16];
+  char text[sizeof kAnyInode + sizeof "/" + 32];
 } InodeKey;
 
-/* Returns the key under which a file is marked as opened. The key stays the same when the file is renamed. */
-static InodeKey inode_key_of(const char* path) {
-  struct stat status = {0};
-  NEXT(fstatat)(AT_FDCWD, path, &status, AT_SYMLINK_NOFOLLOW);
+/* Stores the key under which a file is marked as opened, which stays the same when the file is renamed. Returns false
+ * if the file holds no data. */
+static bool find_inode_key(int at, const char* path, InodeKey* key) {
+  struct stat status;
+  if (NEXT(fstatat)(at, path, &status, AT_EMPTY_PATH) != 0 || !S_ISREG(status.st_mode) || !status.st_size) return false;
+  append_number(stpcpy(append_number(stpcpy(key->text, kAnyInode), status.st_dev, 16), "/"), status.st_ino, 16);
+  return true;
+}
+
+static void note_opened(int at, const char* path) {
   InodeKey key;
-  append_number(stpcpy(key.text, kAnyInode), status.st_ino, 16);
-  return key;
+  if (find_inode_key(at, path, &key)) mark(key.text, ".");
 }
 
-static void note_access(const Place* place, Use use) {
+/* A path that is not examined may lead to a file of the user through /proc. */
+static void note_access(Walk result, const Place* place, Use use) {
   const bool reaches_data = use == kReadData || use == kWrite || use == kSetAttributes; /* the last is also link() */
-  if (reaches_data && S_ISREG(place->of_host) && is_file_of_user(place)) mark(inode_key_of(host_path(place)).text, ".");
+  if (reaches_data && (result == kNotExamined || (result == kFound && is_file_of_user(place))))
+    note_opened(AT_FDCWD, host_path(place));
 }
 
-void note_unhooked_program(const char* file) { mark(kAnyInode, file); }
+void note_if_unhooked(const char* program) {
+  if (bypasses_c_library(program)) mark(kAnyInode, program);
+}
 
 static bool may_delete(const Place* place) {
   char copy[PATH_MAX] = "";
   if (!S_ISREG(place->of_host) || !is_file_of_user(place)) return true;
-  if (!is_marked(inode_key_of(host_path(place)).text) && !is_marked(kAnyInode)) return true;
+  InodeKey key;
+  if (!find_inode_key(AT_FDCWD, host_path(place), &key) || (!is_marked(key.text) && !is_marked(kAnyInode))) return true;
   if (!read_marker(strrchr(host_path(place), '/') + 1, copy) && !read_marker(kAnyName, copy)) return true;
   explain_denial("One of your files cannot be deleted, because it may have been copied to the discarded file ", copy);
   return fail_with(EACCES);
@@ -448,7 +459,7 @@ const char* private_path(int at, const char* path, Use use, LastLink link, PathB
   const int error = errno;
   Place place = {.in_layer = buffer->text};
   const Walk result = resolve(at, path, link, &place);
-  if (result == kFound) note_access(&place, use);
+  note_access(result, &place, use);
   if (result == kFound && !changes_nothing(&place, use) && !is_kept(host_path(&place))) {
     if (denies_changes) return deny(host_path(&place));
     if (!prepare_change(&place, use)) return kRefused;
@@ -514,4 +525,8 @@ void begin_private_files(const char* lines, bool is_strict) {
   denies_changes = is_strict;
   layer_birth = birth_of(layer);
   root_length = (size_t)(stpcpy(stpcpy(layer_root, layer), kRoot) - layer_root);
+  note_opened(STDIN_FILENO, "");
+  char parent[40]; /* may be the test's first program, which no hook has started */
+  stpcpy(append_number(stpcpy(parent, "/proc/"), (uint64_t)getppid(), 10), "/exe");
+  note_if_unhooked(parent);
 }

@@ -49,8 +49,8 @@ bool has_private_files(void);
 const char* private_path(int at, const char* path, Use use, LastLink link, PathBuffer* buffer);
 extern const char kRefused[];
 
-/* Records that a program starts whose calls bypass the hooks, and which may therefore read any file unseen. */
-void note_unhooked_program(const char* file);
+/* Counts every file as opened if the calls of `program` bypass the hooks, because such a program reads files unseen. */
+void note_if_unhooked(const char* program);
 
 /* As private_path() for kSetAttributes, but of an open file. Returns null if the call may use the descriptor. */
 const char* private_path_of_open_file(int file, PathBuffer* buffer);

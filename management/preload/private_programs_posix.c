@@ -5,7 +5,6 @@
 
 #include "posix.h"
 #include "programs_posix.h"
-#include "unhooked_programs_posix.h"
 
 enum { kWordsOfInterpreter = 3 }; /* the interpreter, its option and the script */
 
@@ -41,7 +40,7 @@ void find_private_program(const char* file, bool searches, char* const* argument
     file = found->located;
   }
   found->file = private_path(AT_FDCWD, file, kRead, kLinkTarget, &found->program);
-  if (bypasses_c_library(found->file)) note_unhooked_program(file);
+  note_if_unhooked(found->file);
   char* const interpreter = read_first_line(found->file, found->first_line, sizeof found->first_line);
   if (!interpreter) return;
   char* const end = interpreter + strcspn(interpreter, " \t");
@@ -49,6 +48,7 @@ void find_private_program(const char* file, bool searches, char* const* argument
   const bool has_option = *option != 0;
   *end = 0;
   const char* const own = private_path(AT_FDCWD, interpreter, kRead, kLinkTarget, &found->interpreter);
+  note_if_unhooked(own);
   if (own == interpreter) return;
   found->file = own;
   found->arguments = words;

@@ -133,19 +133,38 @@ class PrivateFiles(unittest.TestCase):
     def test_file_of_the_user_is_not_moved_where_it_would_vanish(self):
         time.sleep(0.05)  # the times of files are coarse
         python = f"{sys.executable} -Sc \"import shutil; shutil.move('file', '{self.home}/documents')\""
-        code = '#include <stdio.h>\nint main(void) { return putchar(getc(fopen("file", "r"))) == EOF; }'
-        subprocess.run(["cc", "-static", "-xc", "-", "-o", self.root / "static"], input=code, text=True, check=True)
         for line in ("mv file ~/documents", python, "cp file ~/.cache && rm file", "cp file /tmp && rm file",
                      python.replace("documents", ".cache/other"), "mkdir ~/old && tar cf ~/old/all.tar . && rm -r *",
                      "text=$(cat <file) && echo $text >~/new && rm file", "cat <>file >~/new && rm file",
                      "cp file ~/new && mv file old && rm old || { mv old file; exit 1; }",
-                     "ln file ~/new && rm file", "../static >~/new && rm file"):
+                     "ln file ~/new && rm file", "cp /proc/self/cwd/file ~/new && rm file"):
             with self.subTest(line):
                 done = self.shell(AS_NODE, line)
                 self.assertRegex(done.stderr, "One of your files (would be lost|cannot be deleted).* /.*--writable")
                 self.assertTrue(done.returncode and (self.work / "file").exists())
         self.shell([*AS_NODE, "--writable", self.home / "documents"], python)
         self.assertEqual((self.home / "documents/file").read_text(), "work/file")
+
+    def test_file_that_is_read_past_the_hooks_is_not_deleted(self):
+        code = """#include <stdio.h>
+                  #include <stdlib.h>
+                  int main(int count, char** words) {
+                    putchar(getc(fopen("file", "r")));
+                    return count > 2 && system(words[2]);
+                  }"""
+        static, script = self.root / "static", self.root / "script"
+        subprocess.run(["cc", "-static", "-xc", "-", "-o", static], input=code, text=True, check=True)
+        script.write_text(f"#!{static}\n")
+        script.chmod(0o755)
+        for words in (["sh", "-c", "../static >~/new && rm file"], ["sh", "-c", "../script >~/new && rm file"],
+                      [static, "runs", "echo w >~/new && rm file"]):
+            with self.subTest(words):
+                self.assertIn("cannot be deleted", self.clusctl(*AS_NODE, "--", *words).stderr)
+        with open("file") as file:
+            done = subprocess.run([CLUSCTL, *AS_NODE, "sh", "-c", "cat >~/new && rm file"], stdin=file,
+                                  capture_output=True, text=True, check=False)
+        self.assertIn("cannot be deleted", done.stderr)
+        self.assertTrue((self.work / "file").exists())
 
     def test_caches_and_temporary_files_do_not_keep_a_program_from_deleting(self):
         time.sleep(0.05)
