@@ -396,10 +396,10 @@ typedef struct {
 } InodeKey;
 
 /* Stores the key under which a file is marked as opened, which stays the same when the file is renamed. Returns false
- * if the file holds no data. */
+ * if `path` leads to no regular file. */
 static bool find_inode_key(int at, const char* path, InodeKey* key) {
   struct stat status;
-  if (NEXT(fstatat)(at, path, &status, AT_EMPTY_PATH) != 0 || !S_ISREG(status.st_mode) || !status.st_size) return false;
+  if (NEXT(fstatat)(at, path, &status, AT_EMPTY_PATH) != 0 || !S_ISREG(status.st_mode)) return false;
   append_number(stpcpy(append_number(stpcpy(key->text, kAnyInode), status.st_dev, 16), "/"), status.st_ino, 16);
   return true;
 }

@@ -145,6 +145,12 @@ class PrivateFiles(unittest.TestCase):
         self.shell([*AS_NODE, "--writable", self.home / "documents"], python)
         self.assertEqual((self.home / "documents/file").read_text(), "work/file")
 
+    def test_empty_file_is_not_moved_where_it_would_vanish(self):
+        (self.work / "flag").touch()
+        time.sleep(0.05)
+        self.assertIn("cannot be deleted", self.shell(AS_NODE, "cp flag ~/flag && rm flag").stderr)
+        self.assertTrue((self.work / "flag").exists())
+
     def test_file_that_is_read_past_the_hooks_is_not_deleted(self):
         code = """#include <stdio.h>
                   #include <stdlib.h>
