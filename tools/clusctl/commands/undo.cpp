@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "further_codes.h"
 #include "printing/messages.hpp"
 
 namespace clusctl {
