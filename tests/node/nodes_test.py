@@ -104,7 +104,9 @@ class Nodes(MachinesTest):
 
     def test_a_machine_with_a_full_disk_works_through_the_other_members(self):
         self.on("n3", "clusnode stop")
-        self.on("n3", "sh -ec 'mkdir /tmp/disk; mount -t tmpfs -o size=300m disk /tmp/disk; cp -a /var/. /tmp/disk; mount --bind /tmp/disk /var'")
+        # /var/tmp stays on the large disk, because the checkout may be mounted there.
+        self.on("n3", "sh -ec 'mkdir /tmp/disk; mount -t tmpfs -o size=300m disk /tmp/disk; cp -a /var/[!t]* /tmp/disk; "
+                      "mkdir /tmp/disk/tmp; mount --rbind /var/tmp /tmp/disk/tmp; mount --rbind /tmp/disk /var'")
         self.on("n3", "clusnode start")
         self.await_health()
         self.on("n3", "clusctl cluster create C1 --node n3,n1,n2 --ip 10.0.0.10/24")
