@@ -66,7 +66,7 @@ class NuGet(Consumer):
 
     def test_xunit_example_passes_on_linux(self):
         self.configure_source_with_newer_namesake()
-        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +48,")
+        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +51,")
 
     def test_suite_example_passes(self):
         self.assertRegex(self.dotnet("test", self.copy_example("suite") / "Web.csproj"), r"Failed: +0, Passed: +2,")
@@ -83,7 +83,7 @@ class NuGet(Consumer):
         # Wine 8 keeps a stale exception frame after .NET 10 catches an exception, and a later exception crashes there.
         newer_wine = subprocess.check_output(ROOT / "scripts/newer-wine", text=True).strip()
         shown = self.call(WINE, "out/Failover.exe", "-noColor", CLUSAPI_WINE_FOLDER=newer_wine)
-        self.assertIn("Total: 48, Errors: 0, Failed: 0, Skipped: 1", shown)  # one case is for Linux alone
+        self.assertIn("Total: 51, Errors: 0, Failed: 0, Skipped: 1", shown)  # one case is for Linux alone
 
     def test_dotnet_test_runs_behind_clusctl_run(self):
         project = self.folder / "plain/plain.csproj"

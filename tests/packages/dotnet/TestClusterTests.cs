@@ -154,7 +154,7 @@ public class LeakTests
     public async Task AssertionInAnotherFlowKeepsTheFolder()
     {
         var cluster = await Task.Run(() => new TestCluster(new TestClusterOptions { Output = _ => { } }));
-        await Record.ExceptionAsync(() => Task.Run(() => Assert.Fail("on purpose")));
+        await Record.ExceptionAsync(() => Task.Run(() => Assert.Fail("on purpose"), TestContext.Current.CancellationToken));
         cluster.Dispose();
         Directory.Delete(cluster.Folder, recursive: true);
     }
