@@ -57,3 +57,12 @@ void find_private_program(const char* file, bool searches, char* const* argument
   *words++ = (char*)file;
   memcpy((void*)words, (const void*)(arguments + 1), count_words(arguments) * sizeof *arguments);
 }
+
+void note_started_program(const char* file) {
+  char first_line[kFirstLineSize];
+  note_if_unhooked(file);
+  char* const interpreter = read_first_line(file, first_line, sizeof first_line);
+  if (!interpreter) return;
+  interpreter[strcspn(interpreter, " \t")] = 0;
+  note_if_unhooked(interpreter);
+}

@@ -5,10 +5,12 @@
 
 #include "private_files_posix.h"
 
+enum { kFirstLineSize = 256 }; /* the kernel reads no more of a script */
+
 typedef struct {
   const char* file;
   char* const* arguments;
-  char located[PATH_MAX], first_line[256];
+  char located[PATH_MAX], first_line[kFirstLineSize];
   PathBuffer program, interpreter;
 } PrivateProgram;
 
@@ -18,3 +20,6 @@ size_t size_of_interpreter_arguments(char* const* arguments);
 /* Fills `found` with the file to execute and its arguments. If `searches`, a `file` without a slash is looked up in
  * PATH. `words` has the size that size_of_interpreter_arguments() returns. */
 void find_private_program(const char* file, bool searches, char* const* arguments, char** words, PrivateProgram* found);
+
+/* Calls note_if_unhooked() for a program that was started without the hooks, and for the program's interpreter. */
+void note_started_program(const char* file);

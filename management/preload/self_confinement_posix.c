@@ -10,6 +10,7 @@
 #include "confine_posix.h"
 #include "posix.h"
 #include "private_files_posix.h"
+#include "private_programs_posix.h"
 
 static const char kConfinedVariable[] = "CLUSCTL_CONFINED"; /* see src/launch/confinement.hpp */
 
@@ -30,6 +31,15 @@ static void enter_temporary_folder(const char* paths) {
   ORIGINAL(setenv)("TMPDIR", folder, 1);
 }
 
+/* Examines the program that clusctl has started. A static launcher may have replaced itself with this process. */
+static void examine_first_program(void) {
+  static const char kVariable[] = "CLUSCTL_FIRST_PROGRAM"; /* see src/launch/confinement.hpp */
+  const char* const program = variable_in(environ, kVariable);
+  if (!program) return;
+  if (has_private_files()) note_started_program(program);
+  ORIGINAL(unsetenv)(kVariable);
+}
+
 __attribute__((constructor)) static void confine_own_process(void) {
   enum { kCannotExecute = 126 };
   if (!is_preloaded()) return;
@@ -45,6 +55,7 @@ __attribute__((constructor)) static void confine_own_process(void) {
                                                                          variable_in(environ, "CLUSCTL_WRITABLE_PATHS");
   if (state && paths && strcmp(state, "applied") == 0 && confines_files(environ))
     begin_private_files(paths, is_set_in(environ, "CLUSAPI_REMOTE_SESSION"));
+  examine_first_program();
   /* Hide the private temporary folder from Wine, because Debian's Wine 10 aborts if TMPDIR is set. */
   if (is_set_in(environ, kConfinedVariable) && strncmp(program_invocation_short_name, "wine", 4) == 0)
     ORIGINAL(unsetenv)("TMPDIR");

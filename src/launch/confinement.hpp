@@ -19,6 +19,10 @@ inline constexpr char kPathsVariable[] = "CLUSCTL_WRITABLE_PATHS";
 // process. With kPending, the preloaded library does so when the process starts.
 inline constexpr char kConfinedVariable[] = "CLUSCTL_CONFINED", kApplied[] = "applied", kPending[] = "pending";
 
+// The path of the program that clusctl has started in confinement. The preloaded library cannot see that start, and needs
+// the path to learn whether the program reads files past the hooks. The library then removes the variable.
+inline constexpr char kFirstProgramVariable[] = "CLUSCTL_FIRST_PROGRAM";
+
 // The launcher's decision whether a process is *guarded*, and so is refused the commands that change the host: 1 or 0.
 // A process for which no launcher has decided is guarded if it has CLUSAPI_COMPUTER_NAME.
 inline constexpr char kGuardVariable[] = "CLUSCTL_GUARD";

@@ -154,8 +154,10 @@ class PrivateFiles(unittest.TestCase):
     def test_file_that_is_read_past_the_hooks_is_not_deleted(self):
         code = """#include <stdio.h>
                   #include <stdlib.h>
+                  #include <unistd.h>
                   int main(int count, char** words) {
                     putchar(getc(fopen("file", "r")));
+                    if (count > 2 && words[count - 2][0] == 'b') execlp("sh", "sh", "-c", words[count - 1], NULL);
                     return count > 2 && system(words[2]);
                   }"""
         static, script = self.root / "static", self.root / "script"
@@ -163,7 +165,8 @@ class PrivateFiles(unittest.TestCase):
         script.write_text(f"#!{static}\n")
         script.chmod(0o755)
         for words in (["sh", "-c", "../static >~/new && rm file"], ["sh", "-c", "../script >~/new && rm file"],
-                      [static, "runs", "echo w >~/new && rm file"]):
+                      [static, "runs", "echo w >~/new && rm file"], [static, "becomes", "echo w >~/new && rm file"],
+                      [script, "becomes", "echo w >~/new && rm file"]):
             with self.subTest(words):
                 self.assertIn("cannot be deleted", self.clusctl(*AS_NODE, "--", *words).stderr)
         with open("file") as file:

@@ -4,6 +4,7 @@
 #include "config/caller.hpp"
 #include "config/trace.hpp"
 #include "launch/agent.hpp"
+#include "launch/children.hpp"
 #include "launch/private_files.hpp"
 #include "launching/library_config.hpp"
 #include "printing/failure.hpp"
@@ -66,6 +67,10 @@ Confinement::~Confinement() {
 void Confinement::apply_to(Variables& variables) const {
   if (!confines_command_) return;
   variables[clus::launch::kConfinedVariable] = clus::launch::kApplied;
+#if !defined(_WIN32)
+  if (!call_.words.empty())
+    variables[clus::launch::kFirstProgramVariable] = clus::launch::locate_program(call_.words[0]);
+#endif
   const std::string temporary = path_with(clus::launch::Access::Temporary, paths_);
   if (temporary.empty()) return;
   std::error_code ignored;
