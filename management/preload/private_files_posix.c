@@ -526,7 +526,4 @@ void begin_private_files(const char* lines, bool is_strict) {
   layer_birth = birth_of(layer);
   root_length = (size_t)(stpcpy(stpcpy(layer_root, layer), kRoot) - layer_root);
   note_opened(STDIN_FILENO, "");
-  char parent[40]; /* may be a program that a fixture has started without the hooks */
-  stpcpy(append_number(stpcpy(parent, "/proc/"), (uint64_t)getppid(), 10), "/exe");
-  note_if_unhooked(parent);
 }
