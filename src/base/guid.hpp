@@ -41,6 +41,7 @@ class DrawnRandom final : public Random {
     }
     return drawn_[used_++];
   }
+  bool can_be_replayed() const override { return source_.can_be_replayed(); }
 
  private:
   Random& source_;

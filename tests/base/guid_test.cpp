@@ -48,6 +48,19 @@ TEST(Guid, of_the_system_ascends_within_a_millisecond_also_when_its_counter_is_f
   }
 }
 
+TEST(Guid, of_the_system_ascends_also_when_its_numbers_are_drawn_in_advance) {
+  StoppedClock clock;
+  clock.time = 2'000'000'000;
+  SystemRandom system;
+  DrawnRandom drawn(system);
+  std::string last;
+  for (int i = 0; i < 100; ++i) {
+    const std::string next = i % 2 == 0 ? make_guid(clock, drawn) : make_guid(clock, system);
+    ASSERT_LT(last, next);
+    last = next;
+  }
+}
+
 TEST(Guid, of_the_system_follows_a_clock_that_is_set_back) {
   StoppedClock clock;
   SystemRandom random;
