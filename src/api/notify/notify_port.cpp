@@ -21,7 +21,7 @@ class NotifyPortObject::Listener final : public CloseListener {
 
   void handle_closed() noexcept override {
     try {
-      if (const auto port = port_.lock()) port->handle_closed(handle_, last_);
+      if (const auto open = port_.lock()) open->handle_closed(handle_, last_);
     } catch (...) {  // no memory for the event: the handle is closed all the same
     }
     told_ = true;

@@ -7,7 +7,6 @@
 namespace clus::test {
 namespace {
 
-using Names = std::vector<std::string>;
 using Open = ClusterTest;
 
 TEST_F(Open, finds_a_cluster_by_its_name_in_any_case) {
@@ -120,7 +119,7 @@ TEST_F(Open, for_reading_lets_nothing_be_changed) {
   EXPECT_EQ(name_of(cluster), "C1");
   EXPECT_EQ(GetClusterNodeState(node.get()), ClusterNodeUp);
   EXPECT_EQ(id_of(node), "1");
-  EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (Names{"N1", "N2", "N3"}));
+  EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (std::vector<std::string>{"N1", "N2", "N3"}));
   EXPECT_EQ(listed(node, CLUSTER_NODE_ENUM_GROUPS).size(), 2U);
 }
 
