@@ -14,8 +14,8 @@
 #define SYMBOL_OF ELF32_R_SYM
 #endif
 
-static const char* const kStarters[] = {"clone",  "execl",  "execle",  "execlp",      "execv",
-                                        "execve", "execvp", "execvpe", "posix_spawn", "posix_spawnp"};
+static const char* const kStarters[] = {"clone",    "execl",  "execle",  "execlp",  "execv",       "execve",
+                                        "execveat", "execvp", "execvpe", "fexecve", "posix_spawn", "posix_spawnp"};
 enum { kStarterCount = sizeof kStarters / sizeof *kStarters };
 
 typedef struct {
@@ -31,7 +31,7 @@ static void redirect_imports(const Imports* imports, uintptr_t table, size_t siz
   const uintptr_t page_size = (uintptr_t)getpagesize();
   for (const ElfW(Rela)* each = (const ElfW(Rela)*)table; table && (uintptr_t)each < table + size; ++each) {
     const char* const name = imports->names + imports->symbols[SYMBOL_OF(each->r_info)].st_name;
-    size_t starter = *name == 'c' || *name == 'e' || *name == 'p' ? 0 : kStarterCount;
+    size_t starter = *name == 'c' || *name == 'e' || *name == 'f' || *name == 'p' ? 0 : kStarterCount;
     while (starter != kStarterCount && strcmp(name, kStarters[starter]) != 0) ++starter;
     if (starter == kStarterCount) continue;
     const uintptr_t slot = imports->module->dlpi_addr + each->r_offset, page = slot & -page_size;

@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <string.h>
 #include <strings.h>
 
@@ -42,6 +43,14 @@ enum { kLayerLine = 'o', kLogLine = 'l', kSharedLine = 's' };
 
 /* Returns false if dlopen() has loaded this library, as in the launcher or in a fixture's own process. */
 bool is_preloaded(void);
+
+/* Writes a number, and returns the new end of the text. sprintf() is not safe after vfork(). */
+static inline char* append_number(char* end, uint64_t number, unsigned base) {
+  if (number >= base) end = append_number(end, number / base, base);
+  *end++ = "0123456789abcdef"[number % base];
+  *end = 0;
+  return end;
+}
 
 /* Returns the value of an environment variable, or NULL. getenv() is avoided because shells override it. */
 static inline char* variable_in(char* const* environment, const char* name) {

@@ -5,6 +5,7 @@
  * programs, and a cleared environment. The constructor in the program itself covers a parent without this library,
  * such as a test fixture. */
 #include <errno.h>
+#include <fcntl.h>
 #include <sched.h>
 #include <spawn.h>
 #include <stdarg.h>
@@ -140,6 +141,37 @@ EXPORTED int execvpe(const char* file, char* const arguments[], char* const envi
     return execute_substitute(&substitute, environment);
   PREPARE_CHILD(file, true, arguments, environment);
   return (next_execvpe ? next_execvpe : ORIGINAL(execvpe))(file, arguments, environment);
+}
+
+/* As replaces_child(), for a program that is given as to execveat(). Notes a program that bypasses the hooks. */
+static bool replaces_child_at(int at, const char* file, char* const* arguments, char* const* environment,
+                              Substitute* substitute) {
+  char path[PATH_MAX];
+  if (!file || !arguments || !find_program_at(at, file, arguments[0], path)) return false;
+  if (replaces_child(path, false, arguments, environment, substitute)) return true;
+  PathBuffer buffer;
+  if (has_private_files()) note_started_program(private_path(AT_FDCWD, path, kRead, kLinkTarget, &buffer));
+  return false;
+}
+
+HOOK(int, execveat, (int at, const char* file, char* const* arguments, char* const* environment, int flags)) {
+  Substitute substitute;
+  if (replaces_child_at(at, file, arguments, environment, &substitute))
+    return execute_substitute(&substitute, environment);
+  KEEP_TEST_VARIABLES(environment);
+  KEEP_LINK_OPTION(environment);
+  PathBuffer buffer;
+  file = private_path(at, file, kRead, flags & AT_SYMLINK_NOFOLLOW ? kLinkItself : kLinkTarget, &buffer);
+  return file == kRefused ? -1 : NEXT_AS(execveat, hook_execveat)(at, file, arguments, environment, flags);
+}
+
+HOOK(int, fexecve, (int file, char* const* arguments, char* const* environment)) {
+  Substitute substitute;
+  if (replaces_child_at(file, "", arguments, environment, &substitute))
+    return execute_substitute(&substitute, environment);
+  KEEP_TEST_VARIABLES(environment);
+  KEEP_LINK_OPTION(environment);
+  return NEXT(fexecve)(file, arguments, environment);
 }
 
 EXPORTED int execv(const char* file, char* const arguments[]) { return execve(file, arguments, environ); }

@@ -56,13 +56,6 @@ static mode_t mode_of(const char* path) {
   return NEXT(fstatat)(AT_FDCWD, path, &status, AT_SYMLINK_NOFOLLOW) == 0 ? status.st_mode : 0;
 }
 
-static char* append_number(char* end, uint64_t number, unsigned base) {
-  if (number >= base) end = append_number(end, number / base, base);
-  *end++ = "0123456789abcdef"[number % base];
-  *end = 0;
-  return end;
-}
-
 typedef struct {
   char text[sizeof layer_root + 32];
 } NameInLayer;

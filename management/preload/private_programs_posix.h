@@ -21,5 +21,6 @@ size_t size_of_interpreter_arguments(char* const* arguments);
  * PATH. `words` has the size that size_of_interpreter_arguments() returns. */
 void find_private_program(const char* file, bool searches, char* const* arguments, char** words, PrivateProgram* found);
 
-/* Calls note_if_unhooked() for a program that was started without the hooks, and for the program's interpreter. */
+/* Calls note_if_unhooked() for a program that does not start through find_private_program(), and for the
+ * program's interpreter. */
 void note_started_program(const char* file);

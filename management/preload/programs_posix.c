@@ -34,28 +34,51 @@ static bool is_in_first_folder(const char* folders, const char* name, char path[
   return access(path, X_OK) == 0 && stat(path, found) == 0 && S_ISREG(found->st_mode);
 }
 
-static bool locate(const char* file, bool searches, char path[PATH_MAX], struct stat* found) {
-  if (!searches || strchr(file, '/')) return memccpy(path, file, 0, PATH_MAX) && stat(file, found) == 0;
+static bool search(const char* name, const char* folders_without_path, char path[PATH_MAX], struct stat* found) {
   const char* folders = variable_in(environ, "PATH");
-  if (!folders) folders = kSystemFolders;
-  while (folders && !is_in_first_folder(folders, file, path, found)) folders = next_entry(folders);
+  if (!folders) folders = folders_without_path;
+  while (folders && !is_in_first_folder(folders, name, path, found)) folders = next_entry(folders);
   return folders != NULL;
+}
+
+static bool locate(const char* file, bool searches, char path[PATH_MAX], struct stat* found) {
+  if (searches && !strchr(file, '/')) return search(file, kSystemFolders, path, found);
+  return memccpy(path, file, 0, PATH_MAX) && stat(file, found) == 0;
 }
 
 bool find_in_path(const char* name, char path[PATH_MAX]) {
   struct stat found;
-  return is_set_in(environ, "PATH") && locate(name, true, path, &found);
+  return search(name, "/bin:/usr/bin", path, &found); /* the default of execvp() */
+}
+
+/* Stores the path under which the system has a file, if the system calls the file `name`. */
+static bool find_in_system(const struct stat* file, const char* name, char path[PATH_MAX]) {
+  struct stat installed;
+  for (const char* folder = kSystemFolders; folder; folder = next_entry(folder))
+    if (is_in_first_folder(folder, name, path, &installed) && installed.st_dev == file->st_dev &&
+        installed.st_ino == file->st_ino)
+      return true;
+  return false;
 }
 
 bool is_of_system(const char* file, bool searches) {
   char path[PATH_MAX];
-  struct stat given, installed;
-  if (!locate(file, searches, path, &given)) return false;
-  for (const char* folder = kSystemFolders; folder; folder = next_entry(folder))
-    if (is_in_first_folder(folder, basename(file), path, &installed) && installed.st_dev == given.st_dev &&
-        installed.st_ino == given.st_ino)
-      return true;
-  return false;
+  struct stat given;
+  return locate(file, searches, path, &given) && find_in_system(&given, basename(file), path);
+}
+
+bool find_program_at(int at, const char* file, const char* called, char path[PATH_MAX]) {
+  if (*file == '/' || at == AT_FDCWD) return memccpy(path, file, 0, PATH_MAX) != NULL;
+  struct stat opened;
+  if (!*file && called && fstat(at, &opened) == 0 && find_in_system(&opened, basename(called), path)) return true;
+  char link[40];
+  append_number(stpcpy(link, "/proc/self/fd/"), (uint64_t)at, 10);
+  const ssize_t length = readlink(link, path, PATH_MAX - 1);
+  path[length > 0 ? length : 0] = 0;
+  char* const end = access(path, F_OK) == 0 ? path + length : stpcpy(path, link);
+  if ((size_t)(end - path) + strlen(file) + sizeof "/" > PATH_MAX) return false;
+  if (*file) stpcpy(stpcpy(end, "/"), file);
+  return true;
 }
 
 /* Returns whether a file begins with "MZ". The extension is not enough: a Linux program may be named .exe too. */

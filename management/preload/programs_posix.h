@@ -13,6 +13,11 @@ bool find_in_path(const char* name, char path[PATH_MAX]);
 
 bool is_of_system(const char* file, bool searches);
 
+/* Stores the path of the program that execveat() would start, and returns whether the path fits. An open file has lost
+ * the name of the link that led to it, as reboot leads to systemctl, so `called`, the first argument, supplies that name.
+ * An open file without a path, such as one of memfd_create(), gets its name in /proc. */
+bool find_program_at(int at, const char* file, const char* called, char path[PATH_MAX]);
+
 typedef enum {
   kNotOfWindows,
   kPartOfWindows, /* a program in a system folder of a mounted Windows drive */

@@ -13,6 +13,7 @@
 #else
 #include <unistd.h>
 
+#include <cstdlib>
 #include <sstream>
 
 #include "launch/libraries_posix.hpp"
@@ -61,7 +62,8 @@ std::string locate_program(const std::string& name) {
 #else
 
 std::string locate_program(const std::string& name) {
-  std::istringstream folders(name.find('/') == std::string::npos ? config::variable_called("PATH") : ":");
+  const char* const path = name.find('/') == std::string::npos ? secure_getenv("PATH") : "";
+  std::istringstream folders((path ? path : "/bin:/usr/bin") + std::string(":"));  // as execvp() searches
   for (std::string folder; std::getline(folders, folder, ':');) {
     std::error_code ignored;
     const auto file = absolute(std::filesystem::path(folder) / name, ignored);

@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 
+#include <cstdlib>
 #include <fstream>
 #include <stdexcept>
 
@@ -42,6 +43,7 @@ void preload_hooks(const std::filesystem::path& library, const std::filesystem::
 // LD_PRELOAD, so a command such as "sudo reboot" must be intercepted in their parent. The wrapper's shell is a parent
 // with our hooks, which a fixture's own process and Go programs lack.
 void interpose_shell(const std::filesystem::path& folder, ChildSetup& setup) {
+  if (!secure_getenv("PATH")) return;  // setting PATH would hide the default folders
   const auto interpose = [&](const std::string& name, const std::string& program) {
     create_directory(folder);
     std::ofstream(folder / name) << "#!/bin/sh\nexec '" << program << "' \"$@\"\n";

@@ -49,6 +49,8 @@ def enter(programs):
     stand_ins.mkdir()
     for name in PROGRAMS + SETUID:  # a static program ignores LD_PRELOAD, as a setuid one does
         shutil.copy(pathlib.Path(programs, "static_stand_in" if name in SETUID else "stand_in"), stand_ins / name)
+    (stand_ins / "halt").unlink()
+    (stand_ins / "halt").symlink_to("systemctl")  # as systemd installs it
     os.environ["PATH"] = "/usr/bin:/bin:/usr/sbin:/sbin"
     for folder in {os.path.realpath(each) for each in os.get_exec_path()}:
         or_skip("mount", "-t", "overlay", "-o", f"lowerdir={stand_ins}:{folder}", "none", folder)

@@ -66,9 +66,16 @@ class Guard(unittest.TestCase):
 
     def test_every_way_to_start_a_setuid_program_is_guarded(self):
         ways = ["os.execv(W[0], W)", "os.execve(W[0], W, os.environ)", "os.posix_spawn(W[0], W, os.environ); os.wait()",
-                "os.posix_spawnp(W[0], W, os.environ); os.wait()"]
+                "os.posix_spawnp(W[0], W, os.environ); os.wait()",
+                "os.execve(os.open(W[0], os.O_PATH), W, os.environ)",
+                "import ctypes as t; c = t.CDLL(None); c.execveat(os.open('/usr/bin', os.O_PATH), b'sudo', "
+                "(t.c_char_p * 3)(b'sudo', b'reboot'), t.c_void_p.in_dll(c, 'environ'), 0)"]
         self.check([[sys.executable, "-Sc", "import os; W = ['/usr/bin/sudo', 'reboot']; " + way] for way in ways]
                    + ["env /usr/bin/sudo reboot"], 0, "Graceful", "On")
+
+    def test_a_program_that_is_opened_through_a_link_is_known_by_the_name_of_the_link(self):
+        code = "import os; os.execve(os.open('/sbin/halt', os.O_PATH), ['halt'], os.environ)"
+        self.check([[sys.executable, "-Sc", code]], 0, "Graceful", "Off")
 
     def test_the_exec_functions_with_a_list_of_arguments_are_guarded(self):
         def starting(word):

@@ -164,7 +164,13 @@ class PrivateFiles(unittest.TestCase):
         subprocess.run(["cc", "-static", "-xc", "-", "-o", static], input=code, text=True, check=True)
         script.write_text(f"#!{static}\n")
         script.chmod(0o755)
+        from_memory = ("import os; copy = os.memfd_create('a'); os.write(copy, open('../static', 'rb').read()); "
+                       "os.execve(copy, ['a', 'runs', 'echo w >~/new && rm file'], os.environ)")
+        self.enterContext(mock.patch.dict(os.environ, PATH=os.environ["PATH"] + ":", CLUSAPI_ALLOW_ON_HOST="system"))
+        (self.work / "here").symlink_to(static)
         for words in (["sh", "-c", "../static >~/new && rm file"], ["sh", "-c", "../script >~/new && rm file"],
+                      [sys.executable, "-Sc", from_memory], ["here", "runs", "echo w >~/new && rm file"],
+                      ["sh", "-c", "env -u PATH doas true >~/new && rm file"],  # a static stand-in
                       [static, "runs", "echo w >~/new && rm file"], [static, "becomes", "echo w >~/new && rm file"],
                       [script, "becomes", "echo w >~/new && rm file"]):
             with self.subTest(words):
