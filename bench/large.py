@@ -20,6 +20,7 @@ from large_jobs import ALONE, BESIDE_A_WRITER, JOBS
 
 HERE = pathlib.Path(__file__).resolve().parent
 GUESTS_OF_A_NODE = 125
+MOST_GUESTS_OF_A_SITE = 7_000  # a site takes 150,000 rows, and a guest needs about 20
 
 
 class Subject(NamedTuple):
@@ -38,7 +39,8 @@ def parse_options() -> argparse.Namespace:
     add("--bin", type=pathlib.Path, default=os.environ.get("CLUSAPI_BIN", "build/release/bin"),
         help="the folder with libclusapi.so and clusctl; for a site also clusnode and libclusapi_net.so")
     add("--before", type=pathlib.Path, help="the same of an earlier build, measured in a state folder at the last size")
-    add("--guests", type=int, nargs="+", default=[800, 2_500, 8_000], help="the sizes, in ascending order")
+    add("--guests", type=int, nargs="+", default=[800, 2_500, 8_000],
+        help=f"the sizes, in ascending order; on a site at most {MOST_GUESTS_OF_A_SITE:,}")
     add("--engines", nargs="+", choices=["folder", "site"], default=["folder", "site"])
     add("--rows", default="", metavar="REGEX", help="only these jobs: " + "; ".join(JOBS))
     add("--rows-before", default="", metavar="REGEX", help="of those, only these for the earlier build")
@@ -121,11 +123,17 @@ def measure(job: str, runners: list[Runner], rounds: int) -> dict[Subject, list[
     return values
 
 
+def sizes_of(engine: str, options: argparse.Namespace) -> list[int]:
+    return sorted({min(each, MOST_GUESTS_OF_A_SITE) if engine == "site" else each for each in options.guests})
+
+
 def report(job: str, results: dict[str, dict[Subject, list[float]]], options: argparse.Namespace) -> None:
-    values, unit, large = results[job], JOBS[job].unit, options.guests[-1]
+    values, unit = results[job], JOBS[job].unit
     for engine in options.engines:
+        sizes = sizes_of(engine, options)
+        large = sizes[-1]
         title, measured = f"{engine}: {job}, {large:,} guests", values[Subject(engine, large)]
-        print_growth(f"{engine}, N guests: {job}", {n: values[Subject(engine, n)] for n in options.guests}, unit)
+        print_growth(f"{engine}, N guests: {job}", {n: values[Subject(engine, n)] for n in sizes}, unit)
         if before := values[Subject(engine, large, is_before=True)]:
             print_figure(f"{title} / before", measured, before, unit)
         if job == BESIDE_A_WRITER and ALONE in results:
@@ -133,7 +141,7 @@ def report(job: str, results: dict[str, dict[Subject, list[float]]], options: ar
 
 
 def main(options: argparse.Namespace) -> int:
-    subjects = [Subject(engine, guests) for engine in options.engines for guests in options.guests]
+    subjects = [Subject(engine, guests) for engine in options.engines for guests in sizes_of(engine, options)]
     if options.before and "folder" in options.engines:
         subjects.append(Subject("folder", options.guests[-1], is_before=True))
     with contextlib.ExitStack() as stack:

@@ -43,11 +43,14 @@ void many_clusters(Scene& s) {
     return CreateClusterNameAccount(all[i], &account, nullptr, nullptr);
   });
   s.each("RemoveClusterNameAccount", [&](int i) { return RemoveClusterNameAccount(all[i], FALSE); });
-  s.each("SetClusterName", [&](int i) {
-    const DWORD status =
-        i % 2 ? SetClusterName(all[i], s.name("D", i)) : SetClusterNameEx(all[i], s.name("D", i), kReason);
-    return status == ERROR_RESOURCE_PROPERTIES_STORED ? ERROR_SUCCESS : status;
-  });
+  s.each(
+      "SetClusterName",
+      [&](int i) {
+        const DWORD status =
+            i % 2 ? SetClusterName(all[i], s.name("D", i)) : SetClusterNameEx(all[i], s.name("D", i), kReason);
+        return status == ERROR_RESOURCE_PROPERTIES_STORED ? ERROR_SUCCESS : status;
+      },
+      grows::kAllClusters);
   s.each(
       "DestroyCluster", [&](int i) { return DestroyCluster(all[i], nullptr, nullptr, FALSE); }, grows::kNames);
   for (HCLUSTER cluster : all) CloseCluster(cluster);
@@ -178,7 +181,8 @@ void many_accounts(Scene& s) {
 }  // namespace
 
 std::vector<Script> cluster_scripts() {
-  return {{"clusters", many_clusters}, {"nodes", many_nodes}, {"accounts", many_accounts}};
+  constexpr int kAddedNodes = 6;  // ten times as many stay below the 64 nodes that AddClusterNode allows
+  return {{"clusters", many_clusters}, {"nodes", many_nodes, kAddedNodes}, {"accounts", many_accounts}};
 }
 
 }  // namespace clus::bench

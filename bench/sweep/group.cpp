@@ -185,7 +185,8 @@ void chain_of_sets(Scene& s) {
     return i % 2 ? AddClusterGroupSetDependency(sets[i], below(i))
                  : AddClusterGroupSetDependencyEx(sets[i], below(i), kReason);
   });
-  s.each("OnlineClusterGroup, which waits", [&](int i) { return online(all[i]); });
+  s.each(
+      "OnlineClusterGroup, which waits", [&](int i) { return online(all[i]); }, grows::kChain);
   s.prepare([&](int i) { return OfflineClusterGroup(all[i]); });
   s.each("RemoveClusterGroupSetDependency", [&](int i) {
     return i % 2 ? RemoveClusterGroupSetDependency(sets[i], below(i))

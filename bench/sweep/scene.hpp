@@ -16,6 +16,7 @@ namespace grows {
 inline constexpr char kDescriptor[] = "larger job: each call rewrites one security descriptor with N entries";
 inline constexpr char kRule[] = "larger job: the place of a group depends on those of all N groups of its rule";
 inline constexpr char kVotes[] = "larger job: the answer depends on the votes of all N nodes";
+inline constexpr char kChain[] = "larger job: each call also asks for the start of up to N groups that it depends on";
 
 inline constexpr char kList[] = "our design: each call reads or rewrites one registry value that lists all N";
 inline constexpr char kGroup[] = "our design: each call plans the whole group of N resources";
@@ -23,6 +24,7 @@ inline constexpr char kNodes[] = "our design: each call reads all N nodes";
 inline constexpr char kDisks[] = "our design: each call reads the names of all N disks";
 inline constexpr char kBlock[] = "our design: each call reads who has the addresses of one block, of up to 256";
 inline constexpr char kNames[] = "our design: each call looks for the cluster's names and hosts among those of all N";
+inline constexpr char kAllClusters[] = "our design: each call first brings all N clusters up to date";
 }  // namespace grows
 
 inline constexpr PCWSTR kApplication = u"Generic Application";
